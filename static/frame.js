@@ -290,6 +290,9 @@
     for (const group of document.querySelectorAll("#app [aria-label]")) {
       if (lockedLabels.includes(group.getAttribute("aria-label"))) disable(group);
     }
+    for (const control of document.querySelectorAll("#app [data-key]")) {
+      if (locked.includes(control.dataset.key)) disable(control);
+    }
     if (locked.includes("do")) document.querySelectorAll(DEEDS).forEach(disable);
   }
 

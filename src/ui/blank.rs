@@ -10,6 +10,9 @@ use super::number::grouped;
 pub struct BlankProps {
     /// What the number is, for those who do not see the sentence.
     pub name: &'static str,
+    /// The setting that it is, if a teacher can lock it.
+    #[prop_or_default]
+    pub setting: Option<&'static str>,
     /// The least and the greatest number.
     pub range: [u32; 2],
     pub number: u32,
@@ -20,7 +23,7 @@ pub struct BlankProps {
 /// The blank.
 #[component]
 pub fn Blank(props: &BlankProps) -> Html {
-    let BlankProps { name, range, number, on_give } = props;
+    let BlankProps { name, setting, range, number, on_give } = props;
     let typed = use_state(|| None::<String>);
     let text = typed.as_ref().map_or_else(|| number.to_string(), Clone::clone);
     let fault = typed.as_ref().and_then(|text| read(text, *range).err());
@@ -41,8 +44,8 @@ pub fn Blank(props: &BlankProps) -> Html {
     let size = text.chars().count().clamp(2, 8).to_string();
     html! {
         <span class="blank">
-            <input type="text" inputmode="numeric" autocomplete="off" aria-label={*name} {size} value={text}
-                aria-invalid={fault.is_some().then_some("true")} {oninput} {onblur} />
+            <input type="text" inputmode="numeric" autocomplete="off" aria-label={*name} data-key={*setting} {size}
+                value={text} aria-invalid={fault.is_some().then_some("true")} {oninput} {onblur} />
             <span class="fault" role="status">{ fault }</span>
         </span>
     }

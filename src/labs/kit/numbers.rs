@@ -27,6 +27,9 @@ pub const WORKS_MS: [u32; 2] = [1, 10_000];
 /// Milliseconds that callers wait.
 pub const TIMEOUTS_MS: [u32; 2] = [10, 30_000];
 
+/// The setting that is requests a second in each sentence.
+const LOAD: &str = "load";
+const LOAD_NAME: &str = "Requests a second";
 const LABEL: &str = "Your own service";
 const BEGIN: &str = "Use your own numbers";
 /// What stands behind requests a second in links, where a lab also counts others.
@@ -105,8 +108,11 @@ fn sentence<C: Config>(session: &Session<C>, numbers: &'static Numbers<C>) -> Ht
             let on_give = Callback::from(move |(value, is_gesture)| {
                 session_then.change(is_gesture, move |config| (number.set)(config, value));
             });
-            let name = C::SETTINGS.iter().find(|row| row.key == number.key).map_or("", |row| row.label);
-            html! { <Blank {name} range={number.range} number={(number.get)(&session.config)} {on_give} /> }
+            // A lab may count by another time; here it is a second in each.
+            let label = || C::SETTINGS.iter().find(|row| row.key == number.key).map_or("", |row| row.label);
+            let name = if number.key == LOAD { LOAD_NAME } else { label() };
+            let value = (number.get)(&session.config);
+            html! { <Blank {name} setting={number.key} range={number.range} number={value} {on_give} /> }
         }
     };
     let Follows { figure, is_bad, rest } = (numbers.result)(&session.config);

@@ -209,7 +209,7 @@ pub fn account(opened: &Opened, decks: &DecksHandle, setter: &UseStateSetter<Ope
                 1 => " One thing could not be used as it stands.".to_owned(),
                 n => format!(" {n} things could not be used as they stand."),
             } }</p>
-            { for opened.notes.iter().map(|note| hint(note.clone())) }
+            { for opened.notes.iter().map(|note| html! { <p class="hint">{ message(note) }</p> }) }
             { doubt }
             { rivals(opened, decks, setter) }
             if opened.faults.is_empty() {

@@ -82,10 +82,12 @@ fn button(mark: &Mark, playhead: &Playhead) -> Html {
         let (playhead, at) = (playhead.clone(), *at);
         Callback::from(move |_: MouseEvent| playhead.go(at))
     };
-    let label = format!("{said} {}", words::THAT_MOMENT);
+    // What can be seen comes first: people who speak to their browser say that.
+    let seen = [value.as_str(), word].join(" ");
+    let label = format!("{}: {said} {}", seen.trim(), words::THAT_MOMENT);
     html! {
         <button type="button" {class} aria-label={label} aria-current={is_here} {onclick}>
-            <b>{ changing(value.clone()) }</b><small>{ changing(word.clone()) }</small>
+            <b>{ changing(value.clone()) }</b>{ " " }<small>{ changing(word.clone()) }</small>
         </button>
     }
 }

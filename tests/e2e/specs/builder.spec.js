@@ -85,7 +85,7 @@ test("what is copied is in the clipboard", async ({ page, context }) => {
 test("the builder shows a lab in a frame, wherever the visit began", async ({ page }) => {
   await open(page, "teachers/");
   await follow(page, page.getByRole("link", { name: "make an embed" }), /embed\/$/);
-  await expect(builder(page).preview.getByRole("button", { name: "Play" })).toBeVisible();
+  await expect(builder(page).preview.getByRole("button", { name: /^(Play|Pause)$/ })).toBeVisible();
 });
 
 test("every part that can be hidden is there, and hidden when it is asked for", async ({ page }) => {
@@ -96,9 +96,13 @@ test("every part that can be hidden is there, and hidden when it is asked for", 
   for (const lab of labs.filter((lab) => lab !== "card")) {
     await open(page, `labs/${lab}/?embed=1`);
     await page.locator(".predictions li").first().waitFor({ state: "attached" });
-    // The menu of a server is a part, too.
+    // The menu of a server is a part, too. In a story, that button lets people go on instead.
     const breaks = page.getByRole("button", { name: "Break something" });
-    if (await breaks.count()) await breaks.click();
+    if (await breaks.count()) {
+      await open(page, `labs/${lab}/?embed=1&at=1ms`);
+      await page.locator(".predictions li").first().waitFor({ state: "attached" });
+      await breaks.click();
+    }
     // What changes a part of a diagram comes with a press on it.
     const block = page.getByRole("treeitem").last();
     if (await block.count()) await block.click();

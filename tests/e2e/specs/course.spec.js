@@ -157,7 +157,7 @@ test.describe("systems with rules of their own", () => {
     const { shell, cards, system } = await openIn(page, "scorm2004", MOODLE);
     await answer(shell, cards[0], false, { given: "Yes: a majority, “always” — 99.9 %", expected: "Nein, größer" });
     await answer(shell, cards[1], null, { correct: null, rating: "again", given: "", expected: "" });
-    await answer(shell, cards[2], false, { given: "−800", expected: "800" });
+    await answer(shell, cards[3], false, { given: "−800", expected: "800" });
     await expect(shell.getByText(`3 of ${cards.length} answered`)).toBeVisible();
     const { values, refused } = await system();
     expect(refused).toEqual([]);

@@ -59,12 +59,14 @@ test("a page of another origin shows three frames, each as it was asked for", as
 test("a page that follows the first manual works unchanged", async ({ page, baseURL, host }) => {
   const html = readFileSync(new URL("../../saved/embed-1.html", import.meta.url), "utf8");
   await page.goto(await host(html.replaceAll("https://your.host/faultline/", baseURL)));
-  const element = await frameOf(page, "faultline-lab");
+  const element = await frameOf(page, "faultline-lab[lab]");
   await expect(element.getByLabel("Copies of the data (N)")).toBeDisabled();
   const told = (type) => page.evaluate((type) => told.findLast((it) => it.type === type || it.subject === type), type);
   const plain = page.locator("iframe").first();
   await plain.scrollIntoViewIfNeeded();
-  await expect.poll(() => told("ready")).toMatchObject({ page: "labs/quorum/", title: "Quorums" });
+  // The frames are ready in any order.
+  const ready = expect.objectContaining({ type: "ready", page: "labs/quorum/", title: "Quorums" });
+  await expect.poll(() => page.evaluate(() => told)).toContainEqual(ready);
   await expect.poll(() => told("lti.frameResize")).toMatchObject({ height: expect.any(Number) });
   await page.evaluate(() => say({ type: "set", query: "n=3&w=3" }));
   await expect(page.frameLocator("iframe[title=Quorums]").getByLabel("Confirmations a write needs (W)")).toHaveValue("3");
@@ -138,6 +140,9 @@ const WITHOUT_CONTROL = {
   membership: ["silence", "phi", "assume"],
 };
 
+/** Settings that are blanks of a sentence, and a link in which it stands. */
+const BLANKS = { balancing: "load=300", cache: "load=300&hits=90&db=400", queues: "load=300", storm: "work=40ms" };
+
 for (const route of ROUTES.filter((route) => route.startsWith("labs/"))) {
   test(`what can be locked in ${route} is disabled where it is drawn, and says so`, async ({ page }) => {
     const id = route.split("/")[1];
@@ -147,13 +152,18 @@ for (const route of ROUTES.filter((route) => route.startsWith("labs/"))) {
     const lines = (await (await page.request.get(`${words}lab-${id}.txt`)).text()).split("\n");
     const keys = lines.map((line) => line.split("\t")).filter(([kind]) => kind === "key");
     await open(page, `${route}?embed=1&lock=${keys.map(([, key]) => key).join(",")}`);
-    for (const [, key, label] of keys.filter(([, key]) => !WITHOUT_CONTROL[id]?.includes(key))) {
+    const blanks = keys.filter(([, key]) => new URLSearchParams(BLANKS[id]).has(key));
+    for (const [, key, label] of keys.filter((row) => !blanks.includes(row) && !WITHOUT_CONTROL[id]?.includes(row[1]))) {
       const name = page.locator("label, span").getByText(label, { exact: true });
       const field = page.locator(".field").filter({ has: name });
       const locked = field.or(page.locator(`[aria-label="${label}"]`)).and(page.locator("[data-locked]"));
       const control = locked.locator("input, select, textarea").or(locked.getByRole("button")).first();
       await expect(locked.first(), key).toBeAttached();
       await expect(control, key).toBeDisabled();
+    }
+    for (const [, key] of blanks) {
+      await open(page, `${route}?embed=1&lock=${key}&${BLANKS[id]}`);
+      await expect(page.locator(`.blank [data-key=${key}]`)).toBeDisabled();
     }
   });
 }

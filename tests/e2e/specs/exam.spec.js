@@ -73,7 +73,7 @@ test("the link of an exam leads to its door, and only who set it changes it", as
   await expect(page.getByText("4 questions, 10 minutes")).toBeVisible();
   await expect(page.getByText(/^About .+ and .+\.$/)).toBeVisible();
   await expect(page.getByRole("textbox", { name: "Seed" })).toBeHidden();
-  await page.getByText("For teachers", { exact: true }).click();
+  await page.locator("summary", { hasText: "For teachers" }).click();
   await expect(page.getByText("It is no fair way to grade people at home.")).toBeVisible();
   await page.getByRole("button", { name: "Change this exam" }).click();
   await expect(page.getByRole("textbox", { name: "Seed" })).toHaveValue("7");
@@ -86,7 +86,7 @@ test("the link of an exam leads to its door, and only who set it changes it", as
 
 test("an exam can ask for predictions only, and its link says so", async ({ page }) => {
   await open(page, LINK);
-  await page.getByText("For teachers", { exact: true }).click();
+  await page.locator("summary", { hasText: "For teachers" }).click();
   await page.getByRole("button", { name: "Change this exam" }).click();
   await page.getByRole("checkbox", { name: "Only predictions" }).check();
   await expect(page.getByText(/^4 of \d+ predictions, in 10 min\.$/)).toBeVisible();

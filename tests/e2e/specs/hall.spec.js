@@ -10,6 +10,14 @@ const story = (page) => page.getByRole("region", { name: "Story", exact: true })
 const next = (page) => page.locator("[data-hall=next]");
 const number = (page) => story(page).locator("[aria-current=step]");
 
+/** Leads back, first within the run, until the story stands at a step. */
+async function back(page, step) {
+  await expect(async () => {
+    if ((await number(page).textContent()) !== String(step)) await page.keyboard.press("PageUp");
+    await expect(number(page)).toHaveText(String(step), { timeout: 100 });
+  }).toPass({ timeout: 10_000 });
+}
+
 /** What is cut off by the edge of the screen or by its own box, and what is too small to be read from afar. */
 function faults(page, readable) {
   return page.evaluate((readable) => {
@@ -57,8 +65,7 @@ for (const [width, height] of [
           await expect.poll(() => faults(page, width === 1920 ? READABLE : 0), { message: `step ${nth}` }).toEqual([]);
           if (nth < n) await page.keyboard.press("PageDown");
         }
-        await page.keyboard.press("PageUp");
-        await expect(number(page)).not.toHaveText(String(n));
+        await back(page, n - 1);
       });
     }
   });
@@ -97,8 +104,7 @@ test("a remote stops a run, leads back within it, and darkens the screen", async
   await page.keyboard.press("PageUp");
   await expect(next(page)).toHaveText("Go on");
   await expect(number(page)).toHaveText("3");
-  for (let nth = 0; nth < 6; nth += 1) await page.keyboard.press("PageUp");
-  await expect(number(page)).toHaveText("2");
+  await back(page, 2);
   await page.keyboard.press(".");
   await expect(story(page)).toBeHidden();
   await page.keyboard.press("PageDown");

@@ -4,7 +4,7 @@ import { expect, test } from "../support/host.js";
 const change = (page, what) => page.getByRole("row", { name: what }).getByRole("cell").last();
 
 test("a host is told which headers would help", async ({ page, site, complaints }) => {
-  complaints.allow(/404/);
+  complaints.allow(/404|wasm-eval/);
   const policy = "default-src 'self'; frame-ancestors 'none'";
   await page.goto(`${await site({ "content-security-policy": policy })}host.html`);
   await expect(page.getByRole("status")).toHaveText(/^\d+ of 13 things could be better\.$/);

@@ -25,7 +25,7 @@ test("each data centre is drawn with its leader, and a slider adds one", async (
   await expect(picture.getByText("Data centre 3")).toHaveCount(0);
   await slider("Data centres, each with a leader").fill("3");
   await expect(picture.getByText("Data centre 3")).toBeVisible();
-  await expect(picture.getByRole("img").first()).toHaveAttribute("aria-label", /r4/);
+  await expect(picture.getByRole("img").first()).toHaveAttribute("aria-label", /E leads/);
   await expect.poll(() => parameter(page, "sites")).toBe("3");
 });
 

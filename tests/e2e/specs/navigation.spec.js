@@ -58,17 +58,17 @@ test("a part of the program that does not come is missed in words, and fetched w
 }) => {
   complaints.allow(/ERR_FAILED|\.bin|Failed to fetch/);
   // What the lab needs and its lesson does not.
-  const lesson = ["opening", "reading", "availability_picture"].flatMap(filesOf);
-  const own = filesOf("availability").filter((file) => !lesson.includes(file));
+  const lesson = ["opening", "reading", "once_picture"].flatMap(filesOf);
+  const own = filesOf("once").filter((file) => !lesson.includes(file));
   expect(own).not.toEqual([]);
   const isOwn = (url) => own.some((file) => url.pathname.endsWith(`/${file}`));
   await page.route(isOwn, (route) => route.abort());
-  await open(page, "topics/reliability/");
+  await open(page, "topics/messaging/");
   await page.getByRole("main").getByRole("link", { name: "Open the lab" }).first().click();
   await expect(page.getByRole("alert")).toContainText("could not be fetched: a part of the program did not arrive");
   await page.unroute(isOwn);
   await page.getByRole("button", { name: "Try again" }).click();
-  await expect(page.getByRole("tree", { name: "Block diagram" })).toBeVisible();
+  await expect(page.locator("#picture svg").first()).toBeVisible();
 });
 
 test("a tab that is older than the host's release finds cards that have moved", async ({ page, complaints }) => {

@@ -30,6 +30,9 @@ test.beforeEach(async ({ page, complaints }) => {
 
 const LAB = "labs/quorum/?r=1&do=0+write+c0+x%3D1%3B3+read+c1+x";
 
+/** What comes after a story waits for the second visit. */
+const LATER = /later_\d+\.bin|_living\.bin|__wasm_split/;
+
 async function visit(page, address) {
   await page.goto(address);
   await page.waitForFunction(() => document.documentElement?.dataset.app === "ready");
@@ -67,7 +70,7 @@ const build = (page) => page.locator("html").getAttribute("data-build");
 
 test("after one visit every page works without a network, with its query", async ({ page, host, complaints }) => {
   complaints.allow(/ERR_CONNECTION_REFUSED/); // the worker looks for pages that were not visited
-  complaints.allow(/later_\d+\.bin|_living\.bin|__wasm_split/); // what comes after a story waits for the second visit
+  complaints.allow(LATER);
   await visitTwice(page, host.address);
   await host.close();
 
@@ -123,6 +126,7 @@ test("without a network a path without its slash finds the page, and a wrong one
   complaints,
 }) => {
   complaints.allow(/404|ERR_CONNECTION_REFUSED/);
+  complaints.allow(LATER);
   await visitTwice(page, host.address);
   await host.close();
   await visit(page, `${host.address}labs/quorum?r=1`);

@@ -35,13 +35,14 @@ test("a developer puts her own numbers in the place of the settings", async ({ p
   const load = page.getByRole("textbox", { name: "Requests a second" });
   await expect(load).toBeFocused();
   await load.fill("300");
-  await page.getByRole("textbox", { name: "Time that a request needs by itself" }).fill("40");
-  await page.getByRole("textbox", { name: "Servers", exact: true }).fill("8");
+  const own = page.getByRole("region", { name: "Your own service" });
+  await own.getByRole("textbox", { name: "Time that a request needs by itself" }).fill("40");
+  await own.getByRole("textbox", { name: "Servers", exact: true }).fill("8");
   await expect(page.getByText("The servers are 150 % busy.")).toBeVisible();
   await expect(page.getByText("You need at least 13, better 16.")).toBeVisible();
   await expect(stage(page)).toContainText("The queue grows without end.");
   await expect.poll(() => parameter(page, "load")).toBe("300");
-  await page.getByRole("button", { name: "Back to the story" }).click();
+  await page.getByRole("button", { name: "Start with the story" }).click();
   await expect(page.getByRole("slider", { name: "Servers are busy, in percent of the time" })).toBeVisible();
 });
 

@@ -32,7 +32,7 @@ test("a program that works is broken by a press, and a better one holds", async 
 test("a fault is told below its line, and a loop without an end does not stop the page", async ({ page }) => {
   await open(page, "write/");
   await program(page).fill("function read(key) {\n  reply(disc[key])\n}");
-  await expect(page.locator(".ink .line").nth(1)).toContainText("disc is not known. Do you mean disk?");
+  await expect(page.locator(".ink")).toContainText("Line 2: disc is not known. Do you mean disk?");
   await expect(program(page)).toHaveAccessibleDescription(/Line 2: disc is not known/);
   const begun = Date.now();
   await program(page).fill("function read(key) {\n  while (true) { }\n}");
@@ -83,11 +83,11 @@ test("a mark on the strip shows its moment", async ({ page }) => {
   await hunt(page).click();
   await expect(results(page)).toContainText("This one was prepared", { timeout: 60_000 });
   const strip = page.getByRole("group", { name: "What people got, in the order of time" });
-  await strip.getByRole("button", { name: /^Ben gets 1/ }).click();
-  await expect(strip.getByRole("button", { name: /^Ben gets 1/ })).toHaveAttribute("aria-current", "true");
-  await expect(strip.getByRole("button", { name: /^Cleo gets nothing, although/ })).toHaveCount(0);
-  await strip.getByRole("button", { name: /^Cleo gets nothing/ }).click();
-  await expect(strip.getByRole("button", { name: /^Cleo gets nothing, although/ })).toBeVisible();
+  await strip.getByRole("button", { name: /: Ben gets 1/ }).click();
+  await expect(strip.getByRole("button", { name: /: Ben gets 1/ })).toHaveAttribute("aria-current", "true");
+  await expect(strip.getByRole("button", { name: /: Cleo gets nothing, although/ })).toHaveCount(0);
+  await strip.getByRole("button", { name: /: Cleo gets nothing/ }).click();
+  await expect(strip.getByRole("button", { name: /: Cleo gets nothing, although/ })).toBeVisible();
 });
 
 test("homework by link has the teacher's words, program and run", async ({ page, context, browserName }) => {

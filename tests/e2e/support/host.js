@@ -39,9 +39,11 @@ function sendFile(request, response, headers) {
  * address. Both on origins that nothing else has.
  */
 export const test = base.extend({
-  servers: async ({}, use) => {
+  servers: async ({ context }, use) => {
     const servers = [];
     await use(servers);
+    // A page may still fetch what its reader will want next.
+    await Promise.all(context.pages().map((page) => page.goto("about:blank")));
     for (const server of servers) {
       server.closeAllConnections();
       await new Promise((resolve) => server.close(resolve));

@@ -1,15 +1,17 @@
 //! Few files for the many pieces into which the program is cut.
 //!
-//! The splitter makes a module for each set of parts that share code: a dozen parts become some hundred modules, most
-//! of them tiny. A page would ask for dozens of them. So they are put together into files: modules that the same
-//! pages need stand together, and a small one is taken along by a page without need rather than asked for by itself.
+//! The splitter makes a module for each set of parts that share code: a hundred parts become two thousand modules, most
+//! of them tiny. A page would ask for hundreds of them. So they are merged: modules that the same pages need become
+//! one, and a small one is taken along by a page without need rather than asked for by itself.
 //!
 //! The splitter's own script fetches each module by itself. `xtask/tools/parts.js` takes its place.
 
 use crate::{
+    bundler,
     limits::{self, FIRST_LOAD, FIRST_LOAD_OF_LAB},
     offline,
     program::{FOLDER, MAIN},
+    shell,
     sizes::gzip,
 };
 use anyhow::{Context, Result, ensure};
@@ -19,6 +21,8 @@ use std::{array::from_fn, collections::BTreeMap, fmt::Write as _, fs, path::Path
 const SCRIPT: &str = "__wasm_split.js";
 /// Which modules each part consists of, by the splitter.
 const LIST: &str = "parts.txt";
+/// Which modules become one, for the bundler.
+const MERGE: &str = "merge.txt";
 /// What our script relies on in that of the splitter.
 const CONTRACT: [&str; 3] = [
     "return async (callbackIndex, callbackData) =>",
@@ -40,7 +44,7 @@ const WEIGHTS: [u64; 4] = [1_000, 50, 10_000_000, 300];
 /// Parts of the program, a bit for each.
 type Set = u128;
 
-/// Modules that become one file.
+/// Modules that become one.
 #[derive(Debug, Clone, PartialEq)]
 struct Pack {
     /// The parts that need it.
@@ -63,15 +67,22 @@ pub fn pack(folder: &Path) -> Result<String> {
     let bytes = |module: &str| fs::read(folder.join(module)).with_context(|| format!("cannot read {module}"));
     let (names, packs) = planned(&list, bytes, compressed(&[bytes(&MAIN.replace(FOLDER, ""))?]))?;
     let mut files: BTreeMap<&str, Vec<String>> = names.iter().map(|name| (*name, Vec::new())).collect();
+    let mut merge = String::new();
     for (at, pack) in packs.iter().enumerate() {
         let own = (pack.parts.count_ones() == 1).then(|| names[pack.parts.trailing_zeros() as usize]);
         let mut parts = names.iter().enumerate().filter(|(bit, _)| pack.parts & 1 << bit != 0);
         let kind = if parts.all(|(_, name)| offline::is_later_part(name)) { offline::SHARED_LATER } else { "shared_" };
         let file = own.map_or_else(|| format!("{kind}{at}.bin"), |name| format!("{name}.bin"));
-        write(folder, &file, &pack.modules)?;
+        writeln!(merge, "{file} {}", pack.modules.join(" "))?;
         for (_, name) in names.iter().enumerate().filter(|(bit, _)| pack.parts & 1 << bit != 0) {
             files.entry(name).or_default().push(file.clone());
         }
+    }
+    fs::write(folder.join(MERGE), &merge)?;
+    let mut bundle = shell::command(bundler::path(bundler::BUNDLE)?);
+    shell::run(bundle.arg("--merge").arg(folder), "merging the program's modules")?;
+    for file in merge.lines().filter_map(|line| line.split_whitespace().next()) {
+        compress(&folder.join(file))?;
     }
     fs::remove_file(folder.join(LIST))?;
     let template = fs::read_to_string(crate::root().join("xtask/tools/parts.js")).context("cannot read parts.js")?;
@@ -202,19 +213,12 @@ fn merged(packs: Vec<Pack>, weights: &[u64]) -> Vec<Pack> {
     }
 }
 
-/// Writes modules one after another, each with its length before it, compressed, and removes their own files.
-fn write(folder: &Path, file: &str, modules: &[String]) -> Result<()> {
-    let mut bytes = Vec::new();
-    for module in modules {
-        let path = folder.join(module);
-        let module = fs::read(&path).with_context(|| format!("cannot read {}", path.display()))?;
-        bytes.extend(u32::try_from(module.len())?.to_le_bytes());
-        bytes.extend(module);
-        fs::remove_file(&path)?;
-    }
-    gzip(&[bytes])
-        .and_then(|packed| fs::write(folder.join(file), packed))
-        .with_context(|| format!("cannot write {file}"))
+/// Compresses a file in its place.
+fn compress(path: &Path) -> Result<()> {
+    fs::read(path)
+        .and_then(|bytes| gzip(&[bytes]))
+        .and_then(|packed| fs::write(path, packed))
+        .with_context(|| format!("cannot compress {}", path.display()))
 }
 
 fn our_script(template: &str, files: &BTreeMap<&str, Vec<String>>) -> Result<String> {

@@ -1,9 +1,8 @@
 // Fetches the parts of the program. The build writes which files each part consists of in the place of FILES, and one
 // export for each part, by the name that the program imports.
 //
-// A file holds several modules, each with its length before it, and is compressed: most hosts compress only files whose
-// type they know. The modules share the memory and the tables of the main module and need nothing of each other, so their
-// order does not matter.
+// A file is a compressed module: most hosts compress only files whose type they know. The modules share the memory and
+// the tables of the main module and need nothing of each other, so their order does not matter.
 
 import { initSync } from "./faultline.js";
 
@@ -15,15 +14,9 @@ async function load(file) {
   const answer = await fetch(new URL(file, import.meta.url));
   if (!answer.ok) throw new Error(`${file}: status ${answer.status}`);
   const unpacked = answer.body.pipeThrough(new DecompressionStream("gzip"));
-  const bytes = await new Response(unpacked).arrayBuffer();
-  const shared = { __wasm_split: initSync(undefined, undefined) };
-  const view = new DataView(bytes);
-  const modules = [];
-  for (let at = 0, next; at < bytes.byteLength; at = next) {
-    next = at + 4 + view.getUint32(at, true);
-    modules.push(WebAssembly.instantiate(bytes.slice(at + 4, next), shared));
-  }
-  await Promise.all(modules);
+  // Compiled while it arrives, whatever type the host gives it.
+  const module = new Response(unpacked, { headers: { "content-type": "application/wasm" } });
+  await WebAssembly.instantiateStreaming(module, { __wasm_split: initSync(undefined, undefined) });
 }
 
 /** A file is fetched once; one that did not arrive is fetched again when it is asked for again. */

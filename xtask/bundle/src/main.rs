@@ -5,10 +5,15 @@
 //! ```
 //!
 //! With `--split` the program is cut at the functions that `src/parts.rs` of the app marks. `parts.txt` then says which
-//! files each part consists of, a line each.
+//! modules each part consists of, a line each.
+//!
+//! `bundle --merge FOLDER` puts modules together ([`merge`]). The folder's `merge.txt` says which, a line for each
+//! module that is made: its file, and the files that it takes the place of.
 //!
 //! A program of its own, because the libraries that it calls take longer to compile than all of xtask: xtask can say
 //! what is going on meanwhile.
+
+mod merge;
 
 use std::path::{Path, PathBuf};
 use std::{env, fs};
@@ -18,19 +23,22 @@ use wasm_bindgen_cli_support::Bindgen;
 
 /// What the files are named after.
 const NAME: &str = "faultline";
-/// The list of the parts' files.
+/// The list of the parts' modules.
 const PARTS: &str = "parts.txt";
+/// The list of modules to put together.
+const MERGE: &str = "merge.txt";
 
 fn main() -> Result<()> {
     let arguments: Vec<String> = env::args().skip(1).collect();
     let (program, folder, is_split) = match arguments.iter().map(String::as_str).collect::<Vec<_>>()[..] {
+        ["--merge", folder] => return merge_all(Path::new(folder)),
         [program, folder] => (program, folder, false),
         [program, folder, "--split"] => (program, folder, true),
         ["--version"] => {
             println!("{}", env!("CARGO_PKG_VERSION"));
             return Ok(());
         }
-        _ => bail!("usage: bundle PROGRAM.wasm FOLDER [--split]"),
+        _ => bail!("usage: bundle PROGRAM.wasm FOLDER [--split], or bundle --merge FOLDER"),
     };
     let (program, folder) = (Path::new(program), Path::new(folder));
     fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))?;
@@ -62,6 +70,24 @@ fn split(program: &Path, folder: &Path) -> Result<PathBuf> {
     lines.sort();
     fs::write(folder.join(PARTS), lines.concat()).context("cannot write the list of parts")?;
     Ok(main)
+}
+
+/// Puts modules together as the folder's list says, and removes the list and what was merged.
+fn merge_all(folder: &Path) -> Result<()> {
+    let list = fs::read_to_string(folder.join(MERGE)).with_context(|| format!("cannot read {MERGE}"))?;
+    for line in list.lines() {
+        let mut names = line.split_whitespace();
+        let into = names.next().context("a line names no file")?;
+        let names: Vec<&str> = names.collect();
+        let read = |name: &&str| fs::read(folder.join(name)).with_context(|| format!("cannot read {name}"));
+        let modules: Vec<Vec<u8>> = names.iter().map(read).collect::<Result<_>>()?;
+        let merged = merge::merge(&modules).with_context(|| format!("cannot make {into}"))?;
+        for name in names {
+            fs::remove_file(folder.join(name)).with_context(|| format!("cannot remove {name}"))?;
+        }
+        fs::write(folder.join(into), merged).with_context(|| format!("cannot write {into}"))?;
+    }
+    fs::remove_file(folder.join(MERGE)).with_context(|| format!("cannot remove {MERGE}"))
 }
 
 /// Makes the script through which the program and the browser call each other.

@@ -12,11 +12,12 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::embed::frame;
-use crate::loading::Needs;
-use crate::pages;
+use crate::embed;
+use crate::loading::Loading;
+use crate::needs::{Needs, use_next, use_page};
+use crate::parts;
 use crate::route::Route;
-use crate::site::{Arrival, Link, Location, Root, Site, current_location};
+use crate::site::{Arrival, Link, Location, Root, Site, current_location, use_site};
 use crate::ui::search_box::search_box;
 use crate::ui::theme::use_theme_choice;
 
@@ -46,7 +47,7 @@ pub fn App(props: &AppProps) -> Html {
         <ContextProvider<Site> context={site.clone()}>
             <a class="skip" href="#main" onclick={Callback::from(skip_to_main)}>{ "Skip to the content" }</a>
             { header }
-            <main id="main" tabindex="-1"><pages::Page route={site.location.route.clone()} /></main>
+            <main id="main" tabindex="-1"><Page route={site.location.route.clone()} /></main>
             { footer() }
         </ContextProvider<Site>>
     }
@@ -94,7 +95,7 @@ fn use_router(props: &AppProps) -> Site {
     let go_by = |arrival: Arrival| {
         let (arrive, moves, root) = (arrive.clone(), moves.clone(), root.clone());
         move |location: Location| {
-            let address = frame::kept_in(root.address(&location.route, &location.query));
+            let address = embed::kept_in(root.address(&location.route, &location.query));
             if browser::address().is_none_or(|(path, query)| format!("{path}{query}") != address) {
                 if !moves.is_under_way() {
                     browser::remember_scroll();
@@ -117,7 +118,7 @@ fn use_router(props: &AppProps) -> Site {
                     return;
                 }
                 let location = Location { route: route.clone(), query };
-                browser::replace_address(&frame::kept_in(root.address(&location.route, &location.query)));
+                browser::replace_address(&embed::kept_in(root.address(&location.route, &location.query)));
                 setter.set(Place { location, arrival: Arrival::Here, n_moves });
             })
         })
@@ -228,5 +229,47 @@ fn footer() -> Html {
                 <Link to={Route::Embedding}>{ "Embedding" }</Link>
             </p>
         </footer>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct PageProps {
+    route: Route,
+}
+
+/// The page at a route, or what is said until it is there. Its key makes a page start anew when the route changes.
+#[component]
+fn Page(props: &PageProps) -> Html {
+    let route = &props.route;
+    let site = use_site();
+    let loading = use_page(route);
+    use_next(route);
+    let page = if Needs::of(route).are_met() { parts::page(route) } else { None };
+    let was_waiting = use_mut_ref(|| false);
+    let arrival = site.arrival;
+    use_effect_with((site.n_moves, page.is_some()), move |(n_moves, is_there)| {
+        let has_come = was_waiting.replace(!is_there) && *is_there;
+        match arrival {
+            Arrival::Here if has_come => browser::focus_if_lost("h1"),
+            Arrival::Here => {}
+            _ if *n_moves == 0 => {}
+            // The heading of the page that waited is gone: whoever stood on it stands on the page's own.
+            Arrival::Link => {
+                browser::scroll_to_asked();
+                if has_come { browser::focus_if_lost("h1") } else { browser::focus("h1") }
+            }
+            Arrival::History => browser::restore_scroll(),
+        }
+    });
+    html! { <div key={route.path()}>{ page.unwrap_or_else(|| waiting(route, &loading)) }</div> }
+}
+
+/// What stands in the place of a page that is not there yet.
+fn waiting(route: &Route, loading: &Loading) -> Html {
+    html! {
+        <div class="page">
+            <h1 tabindex="-1">{ route.title() }</h1>
+            { loading.view() }
+        </div>
     }
 }

@@ -11,7 +11,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, BlobPropertyBag, Document, Element, HtmlAnchorElement, HtmlElement, Node, Url, Window};
 use yew::platform::spawn_local;
 
-use crate::study::Moment;
+use crate::day::Moment;
 
 fn window() -> Option<Window> {
     web_sys::window()

@@ -28,7 +28,6 @@
 use faultline_script::ladder::{Challenge, LADDER};
 
 use crate::content::{self, Kind, Pack, Topic};
-use crate::labs;
 use crate::route::Route;
 
 /// The courses of all open topics, in teaching order, and then those of all challenges.
@@ -48,7 +47,7 @@ fn of_challenge(challenge: &Challenge) -> String {
 
 fn of_topic(topic: &'static Topic) -> String {
     let mut lines = line(&["topic", topic.id, topic.title, content::outline(topic).question]);
-    let labs_of_topic: Vec<Route> = topic.labs.iter().filter_map(|id| labs::by_id(id)).map(Route::Lab).collect();
+    let labs_of_topic: Vec<Route> = topic.labs.iter().filter_map(|id| content::lab(id)).map(Route::Lab).collect();
     let mut steps = vec![("read", Route::Topic(topic))];
     steps.extend(labs_of_topic.iter().map(|lab| ("lab", lab.clone())));
     steps.push(("cards", Route::TopicCards(topic)));
@@ -61,7 +60,7 @@ fn of_topic(topic: &'static Topic) -> String {
         lines += &line(&["also", &route.path()]);
     }
     let is_there = |lab: &Route| labs_of_topic.contains(lab) || linked.contains(lab);
-    let labs = labs::LABS.iter().filter(|lab| is_there(&Route::Lab(lab)));
+    let labs = content::LABS.iter().filter(|lab| is_there(&Route::Lab(lab)));
     // What a lab asks its visitors, and what a frame can hide and lock of it.
     let lessons = labs.flat_map(|lab| [format!("lessons-{}.txt", lab.id), format!("lab-{}.txt", lab.id)]);
     let parts = parts(topic).map(|part| format!("{}.bin", part.name()));
@@ -86,7 +85,7 @@ fn linked_labs(topic: &'static Topic) -> Vec<Route> {
     let said: String = said.collect();
     let is_named =
         |id: &str| ["Lab(\"", "lab: \"", "lab: Some(\""].iter().any(|way| said.contains(&format!("{way}{id}\"")));
-    labs::LABS.iter().filter(|lab| is_named(lab.id)).map(Route::Lab).collect()
+    content::LABS.iter().filter(|lab| is_named(lab.id)).map(Route::Lab).collect()
 }
 
 /// Values with tabs between; a tab within one would be another value.

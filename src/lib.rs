@@ -12,16 +12,19 @@ mod browser;
 pub mod content;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod courses;
+pub mod day;
 pub mod embed;
 pub mod exam;
 mod experiment;
 pub mod export;
 mod figure;
 mod files;
+pub mod kit;
 pub mod labs;
 pub mod link;
 mod living;
 mod loading;
+mod needs;
 pub mod own_decks;
 mod pages;
 pub mod parts;
@@ -29,8 +32,11 @@ pub mod practice;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod prerender;
 pub mod promise;
+#[cfg(not(target_arch = "wasm32"))]
+mod render;
 pub mod route;
 pub mod site;
+pub mod snippet;
 pub mod store;
 pub mod study;
 pub mod ui;

@@ -1,5 +1,4 @@
-//! Fetching what a page needs: its part of the program and its texts. At once what the page shows; once it stands, what
-//! the next one will probably show.
+//! Fetching texts, style sheets and code, and what a page says meanwhile.
 //!
 //! After a new release the files of the old one may be gone from the host. A page that was open all the while is then
 //! loaded afresh.
@@ -7,7 +6,6 @@
 use std::pin::Pin;
 use std::rc::Rc;
 
-use gloo::timers::callback::Timeout;
 use js_sys::{Array, Function, Reflect};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
@@ -17,15 +15,9 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::content::{self, Pack};
-use crate::embed::frame;
-use crate::labs;
-use crate::parts::Part;
-use crate::route::Route;
+use crate::embed;
 
-/// How long a page stands before it fetches what the next one may need, in milliseconds.
-const IDLE_MS: u32 = 1_500;
-
-/// How the fetching goes. Whether everything is there say [`Part::is_here`] and [`Pack::texts`].
+/// How the fetching goes. Whoever waits knows whether everything is there.
 #[derive(Clone)]
 pub struct Loading {
     failure: Option<Rc<str>>,
@@ -58,81 +50,11 @@ impl Loading {
     }
 }
 
-/// What has to be there before something is shown.
-#[derive(Debug, Clone, PartialEq)]
-pub struct Needs {
-    part: Option<Part>,
-    packs: Vec<Pack>,
-    /// The lab whose story it shows.
-    story: Option<&'static str>,
-}
-
-impl Needs {
-    /// Of a page.
-    pub fn of(route: &Route) -> Needs {
-        let story = if let Route::Lab(lab) = route { Some(lab.id) } else { None };
-        Needs { part: Some(Part::of(route)), packs: packs(route), story }
-    }
-
-    /// Whether all of it is there.
-    pub fn are_met(&self) -> bool {
-        let has_story = self.story.is_none_or(|lab| content::story(lab).is_some());
-        has_story && self.part.is_none_or(Part::is_here) && self.packs.iter().all(|pack| pack.texts().is_some())
-    }
-
-    /// Fetches what is missing, side by side.
-    ///
-    /// # Errors
-    /// What went wrong first, as the end of a sentence.
-    pub async fn fetch(self) -> Result<(), String> {
-        let texts = ask_for(self.packs)?;
-        let story = self.story.filter(|lab| content::story(lab).is_none());
-        let story = story.map(|lab| Ok::<_, String>((lab, ask(&story_file(lab))?))).transpose()?;
-        if let Some(part) = self.part {
-            part.fetch().await?;
-        }
-        if let Some((lab, answer)) = story {
-            content::take_story(lab, lines(read(answer).await?)?.leak());
-        }
-        take_in(texts).await
-    }
-}
-
-/// The texts that a page shows, which are fetched apart from the program.
-pub fn packs(route: &Route) -> Vec<Pack> {
-    match route {
-        // The other pages fetch what they turn out to need, and the search what would be most of its page, once they
-        // stand.
-        Route::Home | Route::Lab(_) | Route::Search | Route::NotFound(_) => Vec::new(),
-        Route::Progress | Route::Exam | Route::Practice | Route::Deck | Route::Service => Vec::new(),
-        Route::Write | Route::Play => Vec::new(),
-        Route::Teachers | Route::Class | Route::Builder | Route::Embedding => Vec::new(),
-        Route::Topic(topic) => vec![Pack::Concept(topic)],
-        Route::TopicCards(topic) => vec![Pack::Cards(topic)],
-        // A first visit starts with the first topic; cards of others come when their turn does.
-        Route::Study | Route::Cards => content::open_topics().take(1).map(Pack::Cards).collect(),
-        Route::Tonight => vec![Pack::Tonight],
-        Route::Glossary => vec![Pack::Glossary],
-        Route::Doubts => vec![Pack::Doubts],
-    }
-}
-
-/// Fetches what a page needs, and renders anew when it is there.
-#[hook]
-pub fn use_page(route: &Route) -> Loading {
-    use_needs(Needs::of(route))
-}
-
 /// Fetches texts that are shown, and renders anew when they are there.
 #[hook]
 pub fn use_loading(packs: Vec<Pack>) -> Loading {
-    use_needs(Needs { part: None, packs, story: None })
-}
-
-#[hook]
-fn use_needs(needs: Needs) -> Loading {
-    let is_there = needs.are_met();
-    use_fetching(needs.clone(), is_there, move || Box::pin(needs.fetch()))
+    let is_there = packs.iter().all(|pack| pack.texts().is_some());
+    use_fetching(packs.clone(), is_there, move || Box::pin(async { Asked::new(packs, None)?.take_in().await }))
 }
 
 /// Something that is being fetched; a failure is the end of a sentence.
@@ -169,63 +91,42 @@ pub fn use_fetching<K: Clone + PartialEq + 'static>(
     Loading { failure: why, retry }
 }
 
-/// Fetches what the next page may need once a page has stood for a moment. A frame stays on its page, and a reader who
-/// saves data fetches nothing in advance.
-#[hook]
-pub fn use_next(route: &Route) {
-    use_effect_with(route.clone(), |route| {
-        let route = route.clone();
-        let is_wanted = !frame::is_on() && !browser::saves_data();
-        let timer = is_wanted.then(|| Timeout::new(IDLE_MS, || spawn_local(fetch_next(route))));
-        move || drop(timer)
-    });
-}
-
-/// One after another, so that whatever the visitor asks for meanwhile comes first.
-async fn fetch_next(route: Route) {
-    for next in next(&route) {
-        if Needs::of(&next).fetch().await.is_err() {
-            return; // asked for again by the page itself
-        }
-    }
-}
-
-/// Where readers probably go from a page: to the lesson, the labs and the cards of its topic, and from a lab to the one
-/// that follows it.
-fn next(route: &Route) -> Vec<Route> {
-    let topic = match route {
-        Route::Topic(topic) | Route::TopicCards(topic) => Some(*topic),
-        Route::Lab(lab) => content::topic_of_lab(lab.id),
-        Route::Home => content::open_topics().next(),
-        _ => None,
-    };
-    let Some(topic) = topic else { return vec![Route::Study] };
-    let following = match route {
-        Route::Lab(lab) => labs::LABS.iter().skip_while(|other| other != lab).nth(1),
-        _ => None,
-    };
-    let of_topic = topic.labs.iter().map(|lab| Route::lab(lab));
-    let all = [Route::Topic(topic)].into_iter().chain(of_topic).chain(following.map(Route::Lab));
-    all.chain([Route::TopicCards(topic)]).filter(|next| next != route).collect()
-}
-
 // --- Texts
 
-type Asked = Vec<(Pack, JsFuture)>;
-
-/// Asks for those of the texts that are not there, side by side.
-fn ask_for(packs: Vec<Pack>) -> Result<Asked, String> {
-    let missing: Vec<Pack> = packs.into_iter().filter(|pack| pack.texts().is_none()).collect();
-    missing.into_iter().map(|pack| Ok((pack, ask(&format!("{}.bin", pack.name()))?))).collect()
+/// Texts that are on their way.
+pub struct Asked {
+    packs: Vec<(Pack, JsFuture)>,
+    story: Option<(&'static str, JsFuture)>,
 }
 
-async fn take_in(asked: Asked) -> Result<(), String> {
-    let mut outcome = Ok(());
-    for (pack, answer) in asked {
-        let bytes = read(answer).await;
-        outcome = outcome.and(bytes.and_then(|bytes| pack.take(&bytes)));
+impl Asked {
+    /// Asks for these texts and the story of that lab side by side, as far as they are not there.
+    ///
+    /// # Errors
+    /// Why they cannot be asked for, as the end of a sentence.
+    pub fn new(packs: Vec<Pack>, lab: Option<&'static str>) -> Result<Asked, String> {
+        let missing = packs.into_iter().filter(|pack| pack.texts().is_none());
+        let packs = missing.map(|pack| ask(&format!("{}.bin", pack.name())).map(|answer| (pack, answer)));
+        let lab = lab.filter(|lab| content::story(lab).is_none());
+        let story = lab.map(|lab| ask(&story_file(lab)).map(|answer| (lab, answer)));
+        Ok(Asked { packs: packs.collect::<Result<_, _>>()?, story: story.transpose()? })
     }
-    outcome
+
+    /// Waits for them, and keeps what has come.
+    ///
+    /// # Errors
+    /// What went wrong first, as the end of a sentence.
+    pub async fn take_in(self) -> Result<(), String> {
+        if let Some((lab, answer)) = self.story {
+            content::take_story(lab, lines(read(answer).await?)?.leak());
+        }
+        let mut outcome = Ok(());
+        for (pack, answer) in self.packs {
+            let bytes = read(answer).await;
+            outcome = outcome.and(bytes.and_then(|bytes| pack.take(&bytes)));
+        }
+        outcome
+    }
 }
 
 /// Asks for a file of the words.
@@ -290,7 +191,7 @@ async fn fetch_lessons(lab: &'static str) -> Result<(), String> {
     }
     let answer = ask(&format!("lessons-{lab}.txt"))?;
     let mut lines = lines(read(answer).await?)?;
-    lines.push_str(&frame::goal_line().unwrap_or_default());
+    lines.push_str(&embed::goal_line().unwrap_or_default());
     content::take_lessons(lab, lines.leak());
     Ok(())
 }

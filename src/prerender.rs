@@ -11,17 +11,18 @@ use std::path::{Path, PathBuf};
 
 use faultline_model::prng::Fnv1a;
 use faultline_server::POLICY;
-use yew::BaseComponent;
 
 use crate::app::{App, AppProps};
-use crate::content::{self, Block, LESSONS, PACKED, Pack, STORIES};
+use crate::content::{self, Block, LABS, LESSONS, PACKED, Pack, STORIES};
 use crate::courses;
-use crate::embed::snippet::texts::oembed_address;
-use crate::labs::{KNOBS, LABS};
-use crate::loading::{LIVING_LOOKS, WRITING_LOOKS, looks_file, packs, story_file};
+use crate::labs::KNOBS;
+use crate::loading::{LIVING_LOOKS, WRITING_LOOKS, looks_file, story_file};
+use crate::needs::packs;
 use crate::parts::Part;
+pub use crate::render::render;
 use crate::route::Route;
 use crate::site::{Location, Root};
+use crate::snippet::texts::oembed_address;
 use crate::unfold;
 
 /// Where the template names the folder of the words.
@@ -93,7 +94,7 @@ fn labs_in(route: &Route) -> Vec<&str> {
 }
 
 /// From now on labs are drawn without what they fetch once their picture stands.
-pub use crate::labs::kit::later::leave_out as leave_out_what_is_later;
+pub use crate::kit::later::leave_out as leave_out_what_is_later;
 
 /// Where to read and to write.
 #[derive(Debug)]
@@ -297,20 +298,6 @@ impl Template {
 
 fn escape(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
-}
-
-/// Renders a component to HTML, with its default state: effects do not run.
-///
-/// # Panics
-/// If a component asks for the browser while it renders.
-pub fn render<C>(props: C::Properties) -> String
-where
-    C: BaseComponent,
-    C::Properties: 'static,
-{
-    let runtime = tokio::runtime::Builder::new_current_thread().build().expect("a runtime without I/O can be built");
-    let renderer = yew::LocalServerRenderer::<C>::with_props(props).hydratable(false);
-    tokio::task::LocalSet::new().block_on(&runtime, renderer.render())
 }
 
 #[cfg(test)]

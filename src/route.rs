@@ -3,8 +3,8 @@
 //! Every page has a real path with its own HTML file, so that a deep link works on any static host and from any folder:
 //! paths are relative to the site's root and end in a slash.
 
-use crate::content::{self, Topic};
-use crate::labs::{self, Lab};
+use crate::content::{self, Lab, Topic};
+use crate::link;
 
 /// What `faultline play` gives to [`Route::Play`]: a key in its link, and the name of the file beside the page.
 pub const GIVEN_RUN: [&str; 2] = ["given", "given.run"];
@@ -88,7 +88,7 @@ impl Route {
         let route = match parts.as_slice() {
             [""] => Some(Route::Home),
             ["topics", id] => open_topic(id).map(Route::Topic),
-            ["labs", id] => labs::by_id(id).map(Route::Lab),
+            ["labs", id] => content::lab(id).map(Route::Lab),
             ["study"] => Some(Route::Study),
             ["cards"] => Some(Route::Cards),
             ["cards", id] => open_topic(id).map(Route::TopicCards),
@@ -138,14 +138,24 @@ impl Route {
             routes.push(Route::Topic(topic));
             routes.push(Route::TopicCards(topic));
         }
-        routes.extend(labs::LABS.iter().map(Route::Lab));
+        routes.extend(content::LABS.iter().map(Route::Lab));
         routes
     }
 
     /// The page of the lab of that id; the map if there is none.
     pub fn lab(id: &str) -> Route {
-        labs::by_id(id).map_or(Route::Home, Route::Lab)
+        content::lab(id).map_or(Route::Home, Route::Lab)
     }
+}
+
+/// The query that leads to a doubt.
+pub fn doubt_query(id: &str) -> String {
+    link::write(&[("doubt", id.to_owned())])
+}
+
+/// The query that leads to a term.
+pub fn term_query(id: &str) -> String {
+    link::write(&[("term", id.to_owned())])
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::browser;
-use crate::embed::frame;
+use crate::embed;
 use crate::route::Route;
 
 /// Where the site's root lies, seen from the page.
@@ -119,7 +119,7 @@ pub fn Link(props: &LinkProps) -> Html {
 /// Splits an address into the page and the query.
 pub fn locate(root: &str, path: &str, query: &str) -> Location {
     let below = path.strip_prefix(root).unwrap_or(path);
-    let (query, _) = frame::split(query.strip_prefix('?').unwrap_or(query));
+    let (query, _) = embed::split(query.strip_prefix('?').unwrap_or(query));
     Location { route: Route::parse(below), query }
 }
 

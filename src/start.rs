@@ -7,9 +7,9 @@ use yew::platform::spawn_local;
 
 use crate::app::{App, AppProps};
 use crate::browser;
-use crate::embed::frame;
-use crate::labs::kit::session::newest_query;
-use crate::loading::Needs;
+use crate::embed;
+use crate::kit::session::newest_query;
+use crate::needs::Needs;
 use crate::route::Route;
 use crate::site::{Location, Root, current_location};
 
@@ -21,7 +21,7 @@ use crate::site::{Location, Root, current_location};
 pub fn start() {
     panic::set_hook(Box::new(show_panic));
     fix_addresses();
-    frame::begin(browser::address().map_or(String::new(), |(_, query)| query).trim_start_matches('?'));
+    embed::begin(browser::address().map_or(String::new(), |(_, query)| query).trim_start_matches('?'));
     let root = Root::Absolute(browser::named_address("data-root").map_or("/".to_owned(), |url| root_of(&url)));
     let location = current_location(&root).unwrap_or(Location { route: Route::Home, query: String::new() });
     let element = browser::document().and_then(|document| document.get_element_by_id("app"));

@@ -10,12 +10,12 @@
 
 use yew::prelude::*;
 
-use crate::content::Topic;
-use crate::embed::snippet::Embedding;
-use crate::embed::snippet::texts::{escaped, frame, oembed_address, title};
-use crate::labs::{self, EXHIBITS, Lab, Shown};
-use crate::prerender::render;
+use crate::content::{self, Lab, Topic};
+use crate::labs::{EXHIBITS, Shown};
+use crate::render::render;
 use crate::route::Route;
+use crate::snippet::Embedding;
+use crate::snippet::texts::{escaped, frame, oembed_address, title};
 
 /// The folder of the pictures.
 pub const PICTURES: &str = "pictures/";
@@ -131,7 +131,7 @@ pub fn sheet(route: &Route) -> String {
 
 /// The lab whose picture stands for a page: its own, or its topic's first.
 fn lab_of(route: &Route) -> Option<&'static Lab> {
-    let of_topic = |topic: &Topic| topic.labs.first().and_then(|id| labs::by_id(id));
+    let of_topic = |topic: &Topic| topic.labs.first().and_then(|id| content::lab(id));
     match route {
         Route::Lab(lab) => Some(lab),
         Route::Topic(topic) | Route::TopicCards(topic) => of_topic(topic),
@@ -225,7 +225,7 @@ mod tests {
               "cache_age": 86400
             }
         "#]]
-        .assert_eq(&oembed(labs::by_id("cap").expect("a lab"), SITE));
+        .assert_eq(&oembed(content::lab("cap").expect("a lab"), SITE));
     }
 
     #[test]

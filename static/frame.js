@@ -1,14 +1,14 @@
 // A page of Faultline in another site's page: loaded by theme.js where the query has `embed=1`, and nowhere else.
 //
 // It dresses the page for the frame (hides, locks, a goal, a link to the whole page), announces the height, and speaks
-// with the host. EMBEDDING.md describes the parameters and the messages; src/embed/frame.rs is the program's side. Only
+// with the host. EMBEDDING.md describes the parameters and the messages; src/embed.rs is the program's side. Only
 // messages of the host are heard, and only those of a known shape; what they and the address say reaches the page as
 // text or as one of a few known names.
 "use strict";
 {
   /** The version of the messages. */
   const VERSION = 1;
-  /** What a host asks of a frame; the rest of a query is the page's own. As in src/embed/frame.rs. */
+  /** What a host asks of a frame; the rest of a query is the page's own. As in src/embed.rs. */
   const OURS = ["embed", "theme", "lang", "lock", "hide", "motion", "goal", "preset", "store", "course", "fit"];
   /** The parameters that are one of a few words. */
   const WORDS = {

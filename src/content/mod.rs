@@ -34,6 +34,15 @@ pub struct Topic {
     pub n_cards: usize,
 }
 
+/// A lab, as the whole playground knows it.
+pub struct Lab {
+    /// Its name in links and in `content/`.
+    pub id: &'static str,
+    pub title: &'static str,
+    /// The question that it answers, in a sentence.
+    pub question: &'static str,
+}
+
 /// What the map says of a topic.
 #[derive(Debug, PartialEq)]
 pub struct Outline {
@@ -51,13 +60,19 @@ pub struct Pillar {
     pub line: &'static str,
 }
 
-// TOPICS and MAP (in teaching order), CARD_IDS (by topic), PILLARS (in the order of the notes), PACKED (the files of
-// the words, by name), LESSONS (what each lab asks its visitors, as lines), STORIES (what each lab opens with).
+// TOPICS, MAP and LABS (in teaching order), CARD_IDS (by topic), PILLARS (in the order of the notes), PACKED (the files
+// of the words, by name), LESSONS (what each lab asks its visitors, as lines), STORIES (what each lab opens with),
+// `rows` (each lab by its name), `with_labs!`.
 include!(concat!(env!("OUT_DIR"), "/index.rs"));
 
 /// The topic of that id.
 pub fn topic(id: &str) -> Option<&'static Topic> {
     TOPICS.iter().find(|topic| topic.id == id)
+}
+
+/// The lab of that id.
+pub fn lab(id: &str) -> Option<&'static Lab> {
+    LABS.iter().find(|lab| lab.id == id)
 }
 
 /// The topics that have a page.
@@ -119,5 +134,17 @@ fn held<T>(list: &Mutex<Vec<T>>) -> MutexGuard<'_, Vec<T>> {
 impl PartialEq for Topic {
     fn eq(&self, other: &Self) -> bool {
         self.id == other.id
+    }
+}
+
+impl PartialEq for Lab {
+    fn eq(&self, other: &Self) -> bool {
+        self.id == other.id
+    }
+}
+
+impl std::fmt::Debug for Lab {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "Lab({})", self.id)
     }
 }

@@ -4,6 +4,7 @@ pub mod account;
 pub mod breaker;
 pub mod conflicts;
 pub mod kinds;
+pub mod live;
 pub mod scene;
 pub mod script;
 pub mod seen;

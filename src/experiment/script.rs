@@ -3,9 +3,9 @@
 use faultline_model::step::{Action, Step, parse_steps, write_steps};
 use faultline_model::tick::Tick;
 
+use super::live::Live;
 use super::words;
-use crate::labs::kit::setting::{Config, Control, Setting, Value, row};
-use crate::living::Live;
+use crate::kit::setting::{Config, Control, Setting, Value, row};
 use crate::values::{parse_seed, parse_span, said_of};
 
 /// The part of a configuration that all labs on the simulator have.

@@ -1,7 +1,7 @@
 //! A run as a picture with people: Ana writes, Ben reads, and servers keep copies of one value.
 //!
 //! A [`Plan`] is what happened between them, taken from a run of the simulator; [`Picture`] draws it at a time, and
-//! [`use_time`](playing::use_time) lets the time pass. Drawing is pure, so the first frame stands in the page's HTML.
+//! `ui::play::time` lets the time pass. Drawing is pure, so the first frame stands in the page's HTML.
 //!
 //! The picture folds the coordinator into its client: who asks three servers is drawn with a cable to each. For that
 //! the coordinators are two replicas that keep no copy themselves, one beside each person, so that nothing is made up.
@@ -9,7 +9,6 @@
 mod draw;
 mod place;
 mod plan;
-pub mod playing;
 
 pub use draw::Picture;
 pub use plan::{Plan, Scenario};

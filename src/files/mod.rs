@@ -17,6 +17,7 @@ pub mod keys;
 mod letters;
 pub mod table;
 
+use std::fmt;
 use std::pin::Pin;
 
 use web_sys::Blob;
@@ -24,10 +25,35 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::own_decks::{self, Read};
 
 /// What a sheet of a workbook begins with. Its name follows, and its table on the next line.
 pub const SHEET: char = '\u{c}';
+
+/// The most characters of a text.
+pub const TEXT_MAX: usize = 4_000;
+
+/// Where something stands in a file.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Place {
+    /// From 1.
+    pub line: usize,
+    /// In characters, from 1.
+    pub column: usize,
+}
+
+/// What is wrong in a file, and what would be right.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Fault {
+    pub place: Place,
+    /// The fault and its fix, as the end of a sentence.
+    pub what: String,
+}
+
+impl fmt::Display for Fault {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "line {}, column {}: {}", self.place.line, self.place.column, self.what)
+    }
+}
 
 /// How a file is to be read, as far as its reader has said so.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -78,8 +104,8 @@ pub struct Readers {
     pub plain: fn(Blob) -> Pin<Box<dyn Future<Output = Blob>>>,
     /// All sheets of a workbook, each behind [`SHEET`]; any other file as it is.
     pub sheets: fn(Blob) -> Pin<Box<dyn Future<Output = Blob>>>,
-    /// A deck, by the name of its file and its bytes.
-    pub deck: fn(&str, &[u8], Reading) -> Result<Read, Unread>,
+    /// The text of a file, with each accent in its letter.
+    pub text: fn(&[u8], Reading) -> Result<String, Unread>,
     /// The text of a backup, as we wrote it.
     pub backup: fn(&[u8]) -> Result<String, Unread>,
     /// How a list of keys is read, by its first bytes.
@@ -94,7 +120,7 @@ type Pieces = Box<dyn FnMut(&[u8], bool) -> String>;
 const READERS: Readers = Readers {
     plain: |file| Box::pin(plain(file, first_sheet)),
     sheets: |file| Box::pin(plain(file, |text| text)),
-    deck: |name, bytes, reading| own_decks::read(name, &letters::composed(letters::text_of(bytes, reading)?), reading),
+    text: |bytes, reading| letters::text_of(bytes, reading).map(letters::composed),
     backup: |bytes| {
         let text = match letters::text_of(bytes, Reading::default()) {
             // Its letters are those that all code pages share.

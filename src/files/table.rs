@@ -7,7 +7,7 @@
 use faultline_model::table::{BadQuote, Form, cell_length, unquote};
 
 use super::Unread;
-use crate::own_decks::{Fault, Place, TEXT_MAX};
+use super::{Fault, Place, TEXT_MAX};
 
 /// A row's texts, each with its place.
 pub type Row = Vec<(String, Place)>;

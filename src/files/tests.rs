@@ -1,6 +1,7 @@
 //! Files as people, Windows and spreadsheets save them.
 
 use super::*;
+use crate::own_decks::{self, Read};
 
 const DECK: &str = "question,answer\nWas heißt Verfügbarkeit?,„Fähigkeit“ – mehr nicht\n";
 
@@ -11,7 +12,7 @@ fn in_page(text: &str, page: &str) -> Vec<u8> {
 
 /// The first question of a deck, or the lines that are offered.
 fn told(bytes: &[u8], reading: Reading) -> String {
-    match (READERS.deck)("quiz.csv", bytes, reading) {
+    match read_deck("quiz.csv", bytes, reading) {
         Ok(read) => read.cards.first().map_or_else(String::new, |card| card.prompt.clone()),
         Err(Unread::Fault(why)) => why.to_owned(),
         Err(Unread::Doubt(doubt)) => {
@@ -60,12 +61,11 @@ fn what_a_chatbot_wrote_is_read_without_its_words() {
     for text in
         [table.to_owned(), format!("```csv\n{table}```"), format!("Here you are:\n\n```csv\n{table}```\nMore?\n")]
     {
-        let read = (READERS.deck)("", text.as_bytes(), Reading::default()).expect("it is clear");
+        let read = read_deck("", text.as_bytes(), Reading::default()).expect("it is clear");
         assert_eq!((read.cards.len(), read.faults), (1, Vec::new()), "{text}");
         assert!(read.cards[0].prompt.ends_with("```\nprint(1)\n```"), "{text}");
     }
-    let read =
-        (READERS.deck)("", b"Cards:\n```\nquestion,answer\nWhy?\n```\n", Reading::default()).expect("it is clear");
+    let read = read_deck("", b"Cards:\n```\nquestion,answer\nWhy?\n```\n", Reading::default()).expect("it is clear");
     assert_eq!(read.faults[0].place.line, 4);
 }
 
@@ -99,4 +99,9 @@ fn a_backup_is_read_as_a_spreadsheet_saves_it() {
     }
     let rounded = backup.replace(",7,", ",1.76E+12,");
     assert!(matches!((READERS.backup)(rounded.as_bytes()), Err(Unread::Fault(why)) if why.contains("rounded")));
+}
+
+/// As the page for decks reads a file.
+fn read_deck(name: &str, bytes: &[u8], reading: Reading) -> Result<Read, Unread> {
+    own_decks::read(name, &(READERS.text)(bytes, reading)?, reading)
 }

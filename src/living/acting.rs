@@ -5,9 +5,9 @@ use faultline_model::tick::Tick;
 
 use super::clock::Clock;
 use super::lab::Living;
-use super::link::{Change, settled};
-use crate::labs::kit::session::Session;
-use crate::labs::kit::setting::Value;
+use crate::experiment::live::{Change, settled};
+use crate::kit::session::Session;
+use crate::kit::setting::Value;
 use crate::ui::text_field::Given;
 
 /// Does something at the moment that is shown. In a past moment, a new run begins there.

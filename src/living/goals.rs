@@ -79,9 +79,10 @@ pub fn in_a_row(all: impl Iterator<Item = bool>) -> u32 {
 #[cfg(test)]
 pub mod testing {
     use super::*;
+    use crate::experiment::live::begin;
+    use crate::experiment::live::phases;
     use crate::living::deeds::deeds_of;
-    use crate::living::lab::{Living, begin, begin_so};
-    use crate::living::link::phases;
+    use crate::living::lab::{Living, begin_so};
 
     /// Plays two seconds with these deeds, and says how often a goal is reached.
     fn reached<C: Living>(goal: &Goal, query: &str) -> u32 {

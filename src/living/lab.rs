@@ -78,23 +78,8 @@ pub trait Living: Scripted {
     }
 }
 
-/// The query of the run that a lab begins with.
-pub fn begin<C: Scripted>() -> C {
-    C::from_query(&crate::link::from_readable(C::LIVING)).0
-}
-
-/// The same with these deeds and changes, as a goal's solution says them.
+/// The run that a lab begins with, with these deeds and changes, as a goal's solution says them.
 pub fn begin_so<C: Scripted>(solution: &str) -> (C, Vec<Note>) {
     let query = format!("{}&{solution}", C::LIVING.replace("&do=", ""));
     C::from_query(&crate::link::from_readable(&query))
-}
-
-/// The same after a first deed.
-pub fn begin_with<C: Scripted>(action: Action) -> C {
-    let mut config: C = begin();
-    let script = config.script_mut();
-    let at = script.live.until.unwrap_or_default() + Tick(100);
-    script.steps.push(Step::once(at, action));
-    script.live.until = Some(at);
-    config
 }

@@ -7,7 +7,7 @@
 //! ```
 //!
 //! It is an ordinary run of the simulator ([`faultline_model::living`]): deeds are steps with their times, settings
-//! that move are [`Change`]s with theirs, and both stand in the link. Each deed computes the run anew. A lab says how
+//! that move are changes with theirs, and both stand in the link. Each deed computes the run anew. A lab says how
 //! its run becomes a [`Record`], where things stand ([`Board`]), and what there is to try ([`Goal`]): see [`Living`].
 //!
 //! Red belongs to people: to whoever got an old value, or whose saved write is gone. What is broken is drawn in ink.
@@ -22,7 +22,6 @@ mod glance;
 mod goals;
 mod hands;
 mod lab;
-mod link;
 mod logs;
 mod messages;
 mod page;
@@ -42,8 +41,7 @@ pub use deeds::{What, list};
 pub use draw::name;
 pub use goals::{Goal, Tried, in_a_row};
 pub use hands::Target;
-pub use lab::{Living, Words, begin, begin_with};
-pub use link::{Live, changes, live};
+pub use lab::{Living, Words};
 pub use logs::{Asked, Log, Logs, ask_leader};
 pub use messages::{hops, labelled_hops, lost_at};
 pub use page::page;

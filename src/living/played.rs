@@ -14,8 +14,8 @@ use yew::prelude::*;
 use super::clock::Clock;
 use super::deeds::{Deed, deeds_of};
 use super::lab::Living;
-use super::link::phases;
 use super::record::Record;
+use crate::experiment::live::phases;
 use crate::experiment::script::Scripted;
 
 /// How long the browser has to paint a deed before the run is computed, in milliseconds: a frame.
@@ -132,7 +132,8 @@ fn first_difference<T: PartialEq>(one: &[T], other: &[T], at: fn(&T) -> Tick) ->
 #[cfg(test)]
 pub mod testing {
     use super::*;
-    use crate::living::lab::{begin, begin_so};
+    use crate::experiment::live::begin;
+    use crate::living::lab::begin_so;
     use crate::living::record::Felt;
 
     /// What can be seen of a run before a time: who got what, what each server held, which messages had arrived.

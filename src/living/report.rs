@@ -8,11 +8,11 @@ use yew::prelude::*;
 use super::deeds::{Deed, What, deeds_of, told};
 use super::draw;
 use super::lab::Living;
-use super::link::{phases, settled};
 use super::played::NEVER;
 use super::record::{Panel, Record};
 use super::standing::Standing;
-use crate::labs::{Report, Shown};
+use crate::experiment::live::{phases, settled};
+use crate::kit::exhibit::{Report, Shown};
 
 /// What came of a living run up to where its link says; none for a run that ends by itself.
 pub fn report_on<C: Living>(query: &str) -> Option<Report> {

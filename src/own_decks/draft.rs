@@ -2,7 +2,7 @@
 
 use super::number::{numeric, with_known_unit};
 use super::{Fault, ID_MAX, Place, TEXT_MAX, hashed, slug};
-use crate::labs;
+use crate::content;
 use crate::link::{QUERY_MAX, shortened};
 
 /// A card. Its texts are running text as `inline` reads it.
@@ -259,7 +259,7 @@ impl<'a> Form<'a> {
             };
         };
         let scenario = self.one("scenario").unwrap_or_default();
-        if labs::by_id(&field.text).is_none() || scenario.len() > QUERY_MAX {
+        if content::lab(&field.text).is_none() || scenario.len() > QUERY_MAX {
             let name = shortened(&field.text);
             let what = format!("there is no lab `{name}`; its name stands in its address, as `quorum` in labs/quorum/");
             return Err(Fault { place: field.place, what });

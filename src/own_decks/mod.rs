@@ -33,6 +33,7 @@ pub mod toml;
 mod topic;
 mod unnamed;
 
+pub use crate::files::{Fault, Place, TEXT_MAX};
 pub use crate::store::Status;
 pub use again::{n_new, recognise};
 pub use draft::Draft;
@@ -41,16 +42,12 @@ pub use keeper::{DecksHandle, use_deck_keeper};
 pub use shelf::Shelf;
 pub use topic::{deck_of, topic_of};
 
-use std::fmt;
-
 use crate::files::{Reading, Unread};
 
 /// The most bytes of a file.
 pub const BYTES_MAX: usize = 1_000_000;
 /// The most cards of a deck.
 pub const N_CARDS_MAX: usize = 2_000;
-/// The most characters of a text.
-pub const TEXT_MAX: usize = 4_000;
 /// The most characters of a deck's title.
 pub const TITLE_MAX: usize = 80;
 /// The most characters of a card's id.
@@ -84,29 +81,6 @@ pub fn read(name: &str, text: &str, reading: Reading) -> Result<Read, Unread> {
         return Ok(toml::read(text));
     }
     sheet::read(text, reading)
-}
-
-/// Where something stands in a file.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Place {
-    /// From 1.
-    pub line: usize,
-    /// In characters, from 1.
-    pub column: usize,
-}
-
-/// What is wrong in a file, and what would be right.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Fault {
-    pub place: Place,
-    /// The fault and its fix, as the end of a sentence.
-    pub what: String,
-}
-
-impl fmt::Display for Fault {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "line {}, column {}: {}", self.place.line, self.place.column, self.what)
-    }
 }
 
 /// What was read of a file.

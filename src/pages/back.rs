@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::due::{learnt, schedule};
 use crate::browser;
 use crate::content::{self, Topic};
-use crate::labs::kit::later::later;
+use crate::kit::later::later;
 use crate::own_decks::use_deck_keeper;
 use crate::route::Route;
 use crate::site::Link;

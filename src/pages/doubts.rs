@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::content::{self, Doubt, Texts, Topic};
-use crate::link::{self, Fields, Note};
+use crate::link::{Fields, Note};
 use crate::route::Route;
 use crate::site::{Link, use_site};
 use crate::ui::evidence_link::evidence_link;
@@ -59,11 +59,6 @@ pub fn Doubts(props: &DoubtsProps) -> Html {
     }
 }
 
-/// The query that leads to a doubt.
-pub fn doubt_query(id: &str) -> String {
-    link::write(&[("doubt", id.to_owned())])
-}
-
 /// The doubt that a link names, and what could not be used.
 fn asked_doubt(query: &str, doubts: &'static [Doubt]) -> (Option<&'static str>, Vec<Note>) {
     let mut fields = Fields::parse(query);
@@ -93,6 +88,7 @@ pub fn doubt(doubt: &'static Doubt, is_asked: bool) -> Html {
 mod tests {
     use super::*;
     use crate::content::Pack;
+    use crate::route::doubt_query;
 
     #[test]
     fn a_link_finds_its_doubt_and_one_to_none_is_named() {

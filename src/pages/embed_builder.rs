@@ -10,15 +10,15 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::content::{self, Pack};
-use crate::embed::snippet::places::{PLACES, Place, Text};
-use crate::embed::snippet::texts::{oembed_address, title};
-use crate::embed::snippet::{Embedding, Framed, LOOKS, Look, goal_of, parse_height};
-use crate::labs::{self, Knob};
+use crate::labs::Knob;
 use crate::link;
 use crate::loading::{use_lessons, use_loading};
 use crate::pages::linked::use_linked;
 use crate::route::Route;
 use crate::site::{Link, Site, use_site};
+use crate::snippet::places::{PLACES, Place, Text};
+use crate::snippet::texts::{oembed_address, title};
+use crate::snippet::{Embedding, Framed, LOOKS, Look, goal_of, parse_height};
 use crate::ui::notice::link_notes;
 use crate::ui::page_frame::PageFrame;
 use crate::ui::panel::{nothing, once_running, select};
@@ -66,7 +66,7 @@ type Change = Rc<dyn Fn(&dyn Fn(&mut Embedding))>;
 pub fn EmbedBuilder() -> Html {
     let site = use_site();
     let (embedding, notes) = Embedding::from_query(&site.location.query);
-    let waiting = use_lessons(embedding.lab().map_or(labs::LABS[0].id, |lab| lab.id));
+    let waiting = use_lessons(embedding.lab().map_or(content::LABS[0].id, |lab| lab.id));
     let parts = if embedding.lab().is_none() { vec![Pack::Lists] } else { Vec::new() };
     let _ = use_loading(parts);
     let said = use_state(String::new);
@@ -159,7 +159,7 @@ fn choices(embedding: &Embedding, change: &Change, waiting: &AttrValue) -> Html 
 
 /// The lab, or a card; and the address of either, to be pasted.
 fn framed(embedding: &Embedding, change: &Change) -> Html {
-    let labs = labs::LABS.iter().map(|lab| (lab.id.to_owned(), lab.title.to_owned()));
+    let labs = content::LABS.iter().map(|lab| (lab.id.to_owned(), lab.title.to_owned()));
     let options = labs.chain([(CARD.to_owned(), "A card".to_owned())]).collect();
     let on_select = {
         let change = change.clone();
@@ -169,7 +169,7 @@ fn framed(embedding: &Embedding, change: &Change) -> Html {
                 let Embedding { look, is_still, is_kept, place, .. } = *embedding;
                 let first =
                     content::open_topics().find_map(|topic| Some((topic, *content::card_ids(topic.id).first()?)));
-                let of_another = match (labs::by_id(&id), first) {
+                let of_another = match (content::lab(&id), first) {
                     (None, Some((topic, id))) => Embedding::of_card(topic, id),
                     (lab, _) => lab.map_or_else(Embedding::default, Embedding::of_lab),
                 };

@@ -5,10 +5,10 @@
 use yew::prelude::*;
 
 use crate::browser;
-use crate::embed::snippet::Embedding;
-use crate::embed::snippet::places::{PLACES, Place, Text};
 use crate::route::Route;
 use crate::site::{Link, use_site};
+use crate::snippet::Embedding;
+use crate::snippet::places::{PLACES, Place, Text};
 
 /// The lab of the examples: with five replicas, of which readers choose how many answer.
 const EXAMPLE: &str = "lab=quorum&n=5&locked=n&hidden=challenges";

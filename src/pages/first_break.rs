@@ -5,11 +5,11 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use crate::figure::playing::use_time;
+use crate::content;
 use crate::figure::{Picture, Plan, Scenario};
-use crate::labs;
 use crate::route::Route;
 use crate::site::Link;
+use crate::ui::play::time::use_time;
 
 /// How long before Ben asks the last step begins.
 const BEFORE_BEN: Tick = Tick(2_000);
@@ -72,7 +72,7 @@ pub fn FirstBreak() -> Html {
         Step::Whole => button("Cut the cable", Step::Cut),
         Step::Cut => button("Let Ben ask two servers", Step::Both),
         Step::Both => {
-            let quorum = labs::by_id("quorum").map(Route::Lab).unwrap_or(Route::Study);
+            let quorum = content::lab("quorum").map(Route::Lab).unwrap_or(Route::Study);
             html! { <Link to={quorum} class="button primary">{ "Try more servers" }</Link> }
         }
     };

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::content::{self, Term};
-use crate::link::{self, Fields, Note};
+use crate::link::{Fields, Note};
 use crate::route::Route;
 use crate::site::{Link, use_site};
 use crate::ui::notice::link_notes;
@@ -29,11 +29,6 @@ pub fn Glossary() -> Html {
             <dl>{ for terms.iter().map(|each| term(each, asked == Some(each.id.as_str()))) }</dl>
         </div>
     }
-}
-
-/// The query that leads to a term.
-pub fn term_query(id: &str) -> String {
-    link::write(&[("term", id.to_owned())])
 }
 
 /// The term that a link names, and what could not be used.

@@ -5,8 +5,7 @@ use yew::prelude::*;
 use super::back::BACK;
 use super::first_break::FirstBreak;
 use crate::content::{self, Pillar, Topic};
-use crate::labs;
-use crate::labs::kit::later::use_drawn;
+use crate::kit::later::use_drawn;
 use crate::route::Route;
 use crate::site::Link;
 use crate::store::{Counts, Progress, use_progress};
@@ -104,7 +103,7 @@ fn progress_line(counts: Counts) -> Html {
 }
 
 fn map_entry(topic: &'static Topic, counts: Counts) -> Html {
-    let labs = topic.labs.iter().filter_map(|id| labs::by_id(id));
+    let labs = topic.labs.iter().filter_map(|id| content::lab(id));
     html! {
         <li key={topic.id} class={classes!("map-entry", (!topic.is_open).then_some("planned"))}>
             <h3>

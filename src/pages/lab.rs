@@ -2,9 +2,8 @@
 
 use yew::prelude::*;
 
-use crate::content;
-use crate::labs::Lab;
-use crate::labs::kit::hall::Hall;
+use crate::content::{self, Lab};
+use crate::kit::hall::Hall;
 use crate::route::Route;
 use crate::site::Link;
 

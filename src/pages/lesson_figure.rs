@@ -8,9 +8,8 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::content::{Figure, FigureControl};
-use crate::figure::playing::{Time, use_time};
-use crate::labs::kit::later::use_drawn;
+use crate::content::{self, Figure, FigureControl};
+use crate::kit::later::use_drawn;
 use crate::labs::{self, Shown};
 use crate::link;
 use crate::loading;
@@ -18,6 +17,7 @@ use crate::route::Route;
 use crate::site::Link;
 use crate::ui::narrow::use_room;
 use crate::ui::panel::{changing, nothing};
+use crate::ui::play::time::{Time, use_time};
 use crate::ui::rich_text::rich_text;
 use crate::ui::words::{PAUSE, PLAY};
 
@@ -60,7 +60,7 @@ pub fn LessonFigure(props: &FigureProps) -> Html {
         })
     };
     let id = format!("figure-{nth}");
-    let lab = labs::by_id(&figure.lab).map(Route::Lab).unwrap_or(Route::Home);
+    let lab = content::lab(&figure.lab).map(Route::Lab).unwrap_or(Route::Home);
     html! {
         <figure class="run-figure" id={id.clone()} aria-labelledby={format!("{id}-caption")}>
             <div class="squared">{ picture }</div>

@@ -15,6 +15,7 @@ mod head;
 mod home;
 mod lab;
 pub mod lesson_figure;
+mod lesson_text;
 mod linked;
 mod not_found;
 mod pace;
@@ -33,12 +34,8 @@ mod write;
 
 use yew::prelude::*;
 
-use crate::browser;
 use crate::content::Pack;
-use crate::loading::{Loading, Needs, use_next, use_page};
-use crate::parts;
 use crate::route::Route;
-use crate::site::{Arrival, use_site};
 use crate::store::{Above, Keeper};
 use crate::ui::keeping::keeping;
 
@@ -126,47 +123,5 @@ pub fn writing_page(route: &Route) -> Option<Html> {
         Route::Write => Some(html! { <write::WritePage /> }),
         Route::Play => Some(html! { <play::PlayPage /> }),
         _ => None,
-    }
-}
-
-#[derive(Properties, PartialEq)]
-pub struct PageProps {
-    pub route: Route,
-}
-
-/// The page at a route, or what is said until it is there. Its key makes a page start anew when the route changes.
-#[component]
-pub fn Page(props: &PageProps) -> Html {
-    let route = &props.route;
-    let site = use_site();
-    let loading = use_page(route);
-    use_next(route);
-    let page = if Needs::of(route).are_met() { parts::page(route) } else { None };
-    let was_waiting = use_mut_ref(|| false);
-    let arrival = site.arrival;
-    use_effect_with((site.n_moves, page.is_some()), move |(n_moves, is_there)| {
-        let has_come = was_waiting.replace(!is_there) && *is_there;
-        match arrival {
-            Arrival::Here if has_come => browser::focus_if_lost("h1"),
-            Arrival::Here => {}
-            _ if *n_moves == 0 => {}
-            // The heading of the page that waited is gone: whoever stood on it stands on the page's own.
-            Arrival::Link => {
-                browser::scroll_to_asked();
-                if has_come { browser::focus_if_lost("h1") } else { browser::focus("h1") }
-            }
-            Arrival::History => browser::restore_scroll(),
-        }
-    });
-    html! { <div key={route.path()}>{ page.unwrap_or_else(|| waiting(route, &loading)) }</div> }
-}
-
-/// What stands in the place of a page that is not there yet.
-fn waiting(route: &Route, loading: &Loading) -> Html {
-    html! {
-        <div class="page">
-            <h1 tabindex="-1">{ route.title() }</h1>
-            { loading.view() }
-        </div>
     }
 }

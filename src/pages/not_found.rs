@@ -3,7 +3,6 @@
 use yew::prelude::*;
 
 use crate::content;
-use crate::labs;
 use crate::link::shortened;
 use crate::route::Route;
 use crate::site::Link;
@@ -23,7 +22,7 @@ pub fn not_found(path: &str) -> Html {
                 { for content::open_topics().map(|topic| html! {
                     <li key={topic.id}><Link to={Route::Topic(topic)}>{ topic.title }</Link></li>
                 }) }
-                { for labs::LABS.iter().map(|lab| html! {
+                { for content::LABS.iter().map(|lab| html! {
                     <li key={lab.id}><Link to={Route::Lab(lab)}>{ format!("{} lab", lab.title) }</Link></li>
                 }) }
                 <li><Link to={Route::Search}>{ "Search everything" }</Link></li>

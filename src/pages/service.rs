@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use super::linked::use_linked;
 use crate::browser;
-use crate::labs::kit::numbers::{LOADS, TIMEOUTS_MS, WORKS_MS, headroom, of_ms, to_ms};
+use crate::kit::numbers::{LOADS, TIMEOUTS_MS, WORKS_MS, headroom, of_ms, to_ms};
 use crate::link::{self, Fields, Note};
 use crate::route::Route;
 use crate::site::{Link, use_site};

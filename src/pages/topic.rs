@@ -3,11 +3,11 @@
 use yew::prelude::*;
 
 use super::doubts::doubt;
+use super::lesson_text::blocks;
 use crate::content::{self, Block, Texts, Topic, plain};
-use crate::labs;
 use crate::route::Route;
 use crate::site::Link;
-use crate::ui::rich_text::{blocks, definitions};
+use crate::ui::rich_text::definitions;
 
 /// A topic's page.
 pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
@@ -19,7 +19,7 @@ pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
             <p class="crumbs"><Link to={Route::Home}>{ "Course" }</Link></p>
             <h1 tabindex="-1">{ topic.title }</h1>
             <p class="lead">{ content::outline(topic).question }</p>
-            { for topic.labs.iter().filter_map(|id| labs::by_id(id)).map(|lab| html! {
+            { for topic.labs.iter().filter_map(|id| content::lab(id)).map(|lab| html! {
                 <aside key={lab.id} class="lab-teaser" aria-label={format!("{} lab", lab.title)}>
                     <p><strong>{ format!("{} lab", lab.title) }</strong>{ " " }{ lab.question }</p>
                     <p><Link to={Route::Lab(lab)} class="button primary">{ "Open the lab" }</Link></p>

@@ -10,7 +10,8 @@ mod serve;
 use std::io::{self, Write};
 use std::process::ExitCode;
 
-use faultline::labs::{self, LABS};
+use faultline::content::LABS;
+use faultline::labs;
 use faultline::link;
 use faultline::prerender;
 

@@ -3,7 +3,7 @@
 
 use std::fmt;
 
-use crate::study::Day;
+use crate::day::Day;
 
 /// How a student wants to study, and when that was chosen: the latest choice holds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -5,6 +5,8 @@
 
 use std::fmt;
 
+use crate::day::{DAY_MS, Day, Moment};
+
 /// How well a card was known, in the four steps of spaced repetition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Rating {
@@ -166,6 +168,22 @@ fn id(text: &str) -> Option<String> {
 
 fn optional_id(text: &str) -> Option<Option<String>> {
     if text.is_empty() { Some(None) } else { id(text).map(Some) }
+}
+
+/// How far a review may lie ahead of the clock before it is taken for one by a clock that was wrong.
+const AHEAD_MS_MAX: u64 = DAY_MS as u64;
+
+impl Moment {
+    /// The day of a review. Where it does not say how far ahead the clock was, the present one has to do.
+    pub fn day_of(self, review: &Review) -> Day {
+        Moment { at: review.at, zone_min: review.zone_min.unwrap_or(self.zone_min) }.day()
+    }
+
+    /// Whether a review lies so far ahead that the clock must have been wrong, then or now. It counts when its time
+    /// comes: until then the card is asked as if it had not been, which costs one more answer, not the card.
+    pub fn is_before(self, review: &Review) -> bool {
+        review.at > self.at.saturating_add(AHEAD_MS_MAX)
+    }
 }
 
 #[cfg(test)]

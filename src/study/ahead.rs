@@ -1,9 +1,9 @@
 //! The days around today: what was done on those before, and what those after will bring.
 
 use super::back;
-use super::day::{Day, Moment};
 use super::memory::Memory;
 use super::schedule::Schedule;
+use crate::day::{Day, Moment};
 use crate::store::{Pace, Progress};
 
 /// No more cards are new on a day before an exam.

@@ -6,7 +6,7 @@
 //!
 //! When a card is due does not change. It only waits until its turn comes, and that does not count as missed.
 
-use super::day::Day;
+use crate::day::Day;
 
 /// How many days without an answer are a break.
 const BREAK: u32 = 5;

@@ -2,7 +2,7 @@
 
 use fsrs::{DEFAULT_PARAMETERS, FSRS, FSRSItem, FSRSReview, MemoryState};
 
-use super::day::Day;
+use crate::day::Day;
 use crate::store::Rating;
 
 /// No card stays away for longer, in days.

@@ -22,13 +22,12 @@
 
 pub mod ahead;
 mod back;
-pub mod day;
 pub mod memory;
 mod minutes;
 mod order;
 pub mod schedule;
 
-pub use day::{Day, Moment};
+pub use crate::day::{Day, Moment};
 pub use minutes::minutes;
 pub use order::in_turn;
 pub use schedule::{Plan, Schedule};

@@ -2,8 +2,8 @@
 
 use super::ahead::new_on;
 use super::back::{self, AT_ONCE};
-use super::day::{Day, Moment};
 use super::memory::{Memory, Scheduler, Step};
+use crate::day::{Day, Moment};
 use crate::store::{Pace, Progress, Rating, by_id};
 
 /// The cards with their memories, at a moment.

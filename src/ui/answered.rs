@@ -3,7 +3,7 @@
 use wasm_bindgen::JsValue;
 
 use crate::content;
-use crate::embed::frame;
+use crate::embed;
 use crate::store::{How, Rating};
 
 /// An answer to a card, for whoever embeds it. Texts are plain.
@@ -22,12 +22,12 @@ pub struct Answered<'a> {
 impl Answered<'_> {
     /// Tells it, as the message `answer`.
     pub fn tell(&self) {
-        if !frame::is_on() {
+        if !embed::is_on() {
             return;
         }
         let text = JsValue::from_str;
         let topic = content::topic_of_card(self.card).map_or("", |topic| topic.id);
-        frame::tell(
+        embed::tell(
             "answer",
             &[
                 ("card", text(self.card)),

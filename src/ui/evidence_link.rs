@@ -2,8 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::content::Evidence;
-use crate::labs;
+use crate::content::{self, Evidence};
 use crate::link;
 use crate::route::Route;
 use crate::site::Link;
@@ -15,7 +14,7 @@ pub fn evidence_link(evidence: Option<&Evidence>) -> Html {
 
 /// Opens the lab at a state.
 pub fn run_link(evidence: Option<&Evidence>, text: &'static str) -> Html {
-    let run = evidence.and_then(|evidence| Some((evidence, labs::by_id(&evidence.lab)?)));
+    let run = evidence.and_then(|evidence| Some((evidence, content::lab(&evidence.lab)?)));
     match run {
         Some((evidence, lab)) => html! {
             <p class="evidence">

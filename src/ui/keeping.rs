@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::notice::notice;
 use super::panel::{button, nothing};
 use crate::browser::{self, storage::StorageError};
-use crate::embed::frame;
+use crate::embed;
 use crate::store::text::{DECKS, KeptText, PROGRESS};
 use crate::store::{ProgressHandle, Status};
 
@@ -28,7 +28,7 @@ fn kept(handle: &ProgressHandle) -> Html {
     let (title, what) = match &*handle.status {
         Status::Unread | Status::Kept => return nothing(),
         // A host that wants nothing kept knows it, and a course system keeps the score itself.
-        Status::OnlyThisPage(StorageError::Blocked) if frame::keeps_nothing() => return nothing(),
+        Status::OnlyThisPage(StorageError::Blocked) if embed::keeps_nothing() => return nothing(),
         Status::OnlyThisPage(StorageError::Blocked) => (
             "This browser keeps nothing here",
             "It blocks storage for this site, so your answers and decks last until you close the page. Save your \

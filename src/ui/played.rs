@@ -10,7 +10,7 @@ use yew::prelude::*;
 use super::panel::changing;
 use super::slider::Drag;
 use super::words::{PAUSE, PLAY};
-use crate::figure::playing::use_time;
+use crate::ui::play::time::use_time;
 
 const TIME: &str = "Time";
 

@@ -8,8 +8,7 @@ use super::choices::{Choices, choices, shuffled};
 use super::present::{going, present_button};
 use crate::browser;
 use crate::content::{self, Preset};
-use crate::embed::frame;
-use crate::labs;
+use crate::embed;
 use crate::link;
 use crate::route::Route;
 use crate::site::{Location, use_site};
@@ -39,7 +38,7 @@ pub fn Predictions(props: &PredictionsProps) -> Html {
     // The choices made, by preset: a prediction is final.
     let made = use_state(Vec::<(&'static str, usize)>::new);
     let site = use_site();
-    let asked = || frame::preset().and_then(|id| presets.iter().position(|preset| preset.id == id));
+    let asked = || embed::preset().and_then(|id| presets.iter().position(|preset| preset.id == id));
     let open_at = open.or_else(asked).unwrap_or_default();
     // The choice that was pressed is closed now: whoever pressed it goes on with what follows.
     use_effect_with(made.len(), |n| {
@@ -54,7 +53,7 @@ pub fn Predictions(props: &PredictionsProps) -> Html {
     let on_present = going(&site, preset.lab, || link::from_readable(preset.scenario), preset.id);
     let run = move || {
         on_run.emit(());
-        if let Some(lab) = labs::by_id(preset.lab) {
+        if let Some(lab) = content::lab(preset.lab) {
             let query = link::from_readable(preset.scenario);
             site.go_here.emit(Location { route: Route::Lab(lab), query });
         }

@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 use super::panel::nothing;
 use crate::browser;
-use crate::embed::frame;
+use crate::embed;
 use crate::link;
 use crate::route::Route;
 use crate::site::{Location, Site};
@@ -71,7 +71,7 @@ pub fn going(
 
 /// A button for that. Frames have none: the page around them has the screen.
 pub fn present_button(onclick: Callback<MouseEvent>) -> Html {
-    if frame::is_on() {
+    if embed::is_on() {
         return nothing();
     }
     html! { <button type="button" class="plain" {onclick}>{ PRESENT }</button> }

@@ -12,8 +12,7 @@ use yew::prelude::*;
 
 use super::page_frame::{VERSION, get, resize, said};
 use crate::browser;
-use crate::content::Predict;
-use crate::labs;
+use crate::content::{self, Predict};
 use crate::link;
 use crate::route::Route;
 use crate::site::{Link, use_site};
@@ -73,7 +72,7 @@ pub fn RunFrame(props: &RunFrameProps) -> Html {
             move || drop((late, listener))
         });
     }
-    let Some(lab) = labs::by_id(&predict.lab) else { return html! { <p hidden=true></p> } };
+    let Some(lab) = content::lab(&predict.lab) else { return html! { <p hidden=true></p> } };
     let query = link::from_readable(&predict.scenario);
     let src = with_file(site.href(&Route::Lab(lab), &format!("{query}&embed=1")));
     html! {

@@ -16,7 +16,6 @@ title = "Reliability"
 question = "How often?"
 summary = "A summary."
 state = "open"
-labs = ["availability"]
 pillars = ["availability"]
 "#,
     ),
@@ -26,6 +25,7 @@ pillars = ["availability"]
         "misconceptions.toml",
         "[[misconception]]\nid = \"nines-are-linear\"\nname = \"Nines are linear\"\nexplanation = \"They are logarithms.\"\n",
     ),
+    ("labs.toml", LAB),
     ("doubts.toml", ""),
     ("finds.toml", ""),
     ("tonight.toml", ""),
@@ -47,6 +47,13 @@ shows = ["99.99 %"]
 "#,
     ),
 ];
+
+const LAB: &str = r#"[[lab]]
+id = "availability"
+topic = "reliability"
+title = "Availability"
+question = "How often?"
+"#;
 
 const STORY: &str = r#"[[stories]]
 lab = "availability"
@@ -530,9 +537,19 @@ fn a_topic_that_is_open_without_a_folder() {
         expect![[r#"
             content/quorums/cards.toml:0: cannot be read: No such file or directory (os error 2)
             content/quorums/concept.md:0: cannot be read: No such file or directory (os error 2)
-            content/quorums/presets.toml:0: cannot be read: No such file or directory (os error 2)
-            content/quorums/stories.toml:0: cannot be read: No such file or directory (os error 2)
-            content/quorums/stories.toml:0: needs one story of the lab `availability`
         "#]],
+    );
+}
+
+#[test]
+fn a_lab_needs_a_topic_and_an_id_that_a_folder_of_the_source_can_have() {
+    let other = LAB.replace("availability", "two-banks").replace("reliability", "reliabilty");
+    check(
+        "labs.toml",
+        &format!("{LAB}{other}"),
+        expect![[r#"
+        content/labs.toml:8: `two-banks` is not the id of a lab; use small letters and underscores, such as `single_leader`
+        content/labs.toml:8: `two-banks` names the topic `reliabilty`, which does not exist; the nearest is `reliability`
+    "#]],
     );
 }

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::{env, fs};
 
-use faultline::content::{self, LESSONS};
-use faultline::embed::frame;
-use faultline::labs::{self, EXHIBITS, KNOBS, LABS};
+use faultline::content::{self, LABS, LESSONS};
+use faultline::embed;
+use faultline::labs::{self, EXHIBITS, KNOBS};
 use faultline::link::{QUERY_MAX, from_readable};
 
 use crate::project;
@@ -28,7 +28,7 @@ fn list(script: &str, name: &str) -> Vec<String> {
 #[test]
 fn the_script_of_a_frame_takes_the_same_parameters_as_the_program() {
     let frame = script("frame.js");
-    assert_eq!(list(&frame, "OURS"), frame::KEYS);
+    assert_eq!(list(&frame, "OURS"), embed::KEYS);
     assert!(frame.replace('_', "").contains(&format!("const QUERYMAX = {QUERY_MAX};")));
     let take = read("src/ui/take.rs");
     assert!(frame.contains("const ASKED = -1;") && take.contains("const ASKED: i32 = -1;"));
@@ -42,7 +42,7 @@ fn the_element_hands_every_parameter_of_a_frame_on_but_two() {
     // It is always embedded, and in HTML `lang` says in which language the element's own content is.
     names.extend(["embed", "lang"]);
     names.sort();
-    let mut keys = frame::KEYS;
+    let mut keys = embed::KEYS;
     keys.sort();
     assert_eq!(names, keys);
 }
@@ -53,7 +53,7 @@ fn no_setting_of_a_lab_has_the_name_of_a_frames_parameter_or_of_an_attribute_of_
         for (key, _) in knobs.keys {
             let is_taken =
                 ["lab", "topic", "write", "height", "sandbox", "class", "id", "style", "title", "dir", "hidden"];
-            assert!(!frame::KEYS.contains(key) && !is_taken.contains(key), "{}: {key}", knobs.lab);
+            assert!(!embed::KEYS.contains(key) && !is_taken.contains(key), "{}: {key}", knobs.lab);
             assert!(!key.contains('-') && (*key == "on" || !key.starts_with("on")), "{}: {key}", knobs.lab);
         }
     }
@@ -127,8 +127,8 @@ fn a_locked_setting_survives_every_other_state_of_its_lab() {
         for (at, before) in states.iter().enumerate() {
             let next = &states[(at + 1) % states.len()];
             for (key, _) in exhibit.keys {
-                frame::begin(&format!("embed=1&lock={key}"));
-                let held = frame::held(next, before).expect("something is locked");
+                embed::begin(&format!("embed=1&lock={key}"));
+                let held = embed::held(next, before).expect("something is locked");
                 // Where a setting cannot be without another one, the edit is not made: it has a note.
                 if pair(&(exhibit.canonical)(&held), key) == pair(before, key) {
                     n_held += 1;

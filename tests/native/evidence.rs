@@ -316,7 +316,7 @@ fn marked(challenge: &Challenge, scenario: &str) -> (usize, bool) {
 
 #[test]
 fn every_challenge_starts_unsolved_and_its_lab_knows_its_conditions() {
-    let challenges: Vec<_> = labs::LABS.iter().flat_map(|lab| content::challenges_of(lab.id)).collect();
+    let challenges: Vec<_> = content::LABS.iter().flat_map(|lab| content::challenges_of(lab.id)).collect();
     let n_authored: usize = authored().topics.iter().map(|entry| entry.challenges.len()).sum();
     assert_eq!(challenges.len(), n_authored, "every challenge is that of a lab");
     for challenge in challenges {

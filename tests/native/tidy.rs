@@ -2,7 +2,7 @@
 //! to bite.
 
 use expect_test::{Expect, expect};
-use faultline::labs::LABS;
+use faultline::content::LABS;
 
 use crate::project::{self, File};
 
@@ -80,6 +80,7 @@ fn faults(File { path, text }: &File) -> String {
         let code = skim(text, false);
         faults.extend(RULES.iter().filter(|rule| (rule.applies)(path)).flat_map(|rule| broken(rule, &code)));
         faults.extend(neighbours(path, &code));
+        faults.extend(upwards(path, &code));
         faults.extend(form(text));
     }
     faults.sort();
@@ -127,24 +128,46 @@ fn foreign_words() -> [String; 2] {
     [["/wo", "rk/"].concat(), ["../sha", "red"].concat()]
 }
 
-/// Labs do not know each other, and the shared parts know no lab.
+/// The modules of `src/` from the bottom to the top. Outside its tests, each names only those before it.
+const LAYERS: &str = "content link day browser values promise work route embed site loading files practice store study \
+                      own_decks exam ui export figure kit experiment living labs snippet pages parts needs app render \
+                      courses unfold prerender start program lib main";
+
+/// Where a module names one above itself: so no folders import each other, and `ui` knows no lab.
+fn upwards(path: &str, code: &str) -> Vec<Fault> {
+    let own = path.strip_prefix("src/").filter(|path| !path.ends_with("/tests.rs"));
+    let Some(own) = own.and_then(|path| path.split(['/', '.']).next()) else { return Vec::new() };
+    let layers: Vec<&str> = LAYERS.split_whitespace().collect();
+    let Some(height) = layers.iter().position(|layer| *layer == own) else {
+        return vec![(1, format!("`{own}` needs its place among the LAYERS of tests/native/tidy.rs"))];
+    };
+    each_line(code.split("mod tests {").next().unwrap_or(code), |line| {
+        let is_named = |layer: &&&str| {
+            has_word(line, &format!("crate::{layer}")) || line.contains("crate::{") && has_word(line, layer)
+        };
+        let above = layers[height + 1..].iter().filter(|_| line.contains("crate::")).find(is_named)?;
+        Some(format!("`{above}` stands above `{own}`: move what is needed down, or hand it in"))
+    })
+}
+
+/// Labs do not know each other.
 fn neighbours(path: &str, code: &str) -> Vec<Fault> {
     let own = path.strip_prefix("src/labs/").and_then(|rest| rest.split_once('/')).map(|(lab, _)| lab);
-    if own.is_none() && !path.starts_with("src/ui/") {
+    if own.is_none() {
         return Vec::new();
     }
     let others = lab_modules().into_iter().filter(|lab| own != Some(lab.as_str()));
     let words: Vec<String> = others.flat_map(|lab| [format!("labs::{lab}"), format!("super::super::{lab}")]).collect();
-    let why = if own.is_some() { "labs do not import each other" } else { "a shared part knows no lab" };
+    let why = "labs do not import each other";
     each_line(code, |line| Some(format!("`{}`: {why}", words.iter().find(|word| has_word(line, word))?)))
 }
 
-/// The folders of labs, without the kit that they share; one that is not there stands for every later one.
+/// The folders of labs; one that is not there stands for every later one.
 fn lab_modules() -> Vec<String> {
     let folders = std::fs::read_dir(project::root().join("src/labs")).expect("the labs can be listed");
     let names =
         folders.filter_map(|entry| entry.ok().filter(|entry| entry.path().is_dir())?.file_name().into_string().ok());
-    names.filter(|name| name != "kit").chain(["another_lab".to_owned()]).collect()
+    names.chain(["another_lab".to_owned()]).collect()
 }
 
 /// Whether a word stands in a line as a whole word.
@@ -292,8 +315,9 @@ fn every_rule_bites() {
         "src/ui/chart.rs",
         "//! A chart.\nuse crate::labs::another_lab;\nhtml! { <p style=\"x\">{ \"style=\" }</p> }\nuse crate::labs;\n",
         expect![[r#"
-            src/ui/chart.rs:2: `labs::another_lab`: a shared part knows no lab
+            src/ui/chart.rs:2: `labs` stands above `ui`: move what is needed down, or hand it in
             src/ui/chart.rs:3: `style=`: styles stand in style sheets: the content security policy blocks inline ones
+            src/ui/chart.rs:4: `labs` stands above `ui`: move what is needed down, or hand it in
         "#]],
     );
     check(

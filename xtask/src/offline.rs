@@ -13,7 +13,7 @@
 use crate::program;
 use crate::site::{self, short_hash};
 use anyhow::{Context, Result, ensure};
-use std::{collections::BTreeMap, fs, path::Path};
+use std::{collections::BTreeMap, fs, path::Path, sync::LazyLock};
 
 /// The worker, at the site's root.
 const WORKER: &str = "sw.js";
@@ -23,25 +23,14 @@ const SHELL: &str = "shell.html";
 const MANIFEST: &str = "manifest.webmanifest";
 const ICONS: &str = "icons/";
 /// The parts of the program that a first visit keeps, by how their names begin: the pages that readers use, what
-/// several parts share, what a lecture hall sees, and the labs that the first lessons send them to. All others are kept
-/// by readers who come back: further labs, the pages for teachers, decks of the reader's own, exams.
-const AT_ONCE: [&str; 15] = [
-    "opening",
-    "reading",
-    "studying",
-    "tonight",
-    "progress",
-    "shared_",
-    "hall",
-    "availability",
-    "cap",
-    "families",
-    "multi_leader",
-    "placement",
-    "quorum",
-    "rebalancing",
-    "single_leader",
-];
+/// several parts share, and what a lecture hall sees. All others are kept by readers who come back: the pages for
+/// teachers, decks of the reader's own, exams.
+const AT_ONCE: [&str; 7] = ["opening", "reading", "studying", "tonight", "progress", "shared_", "hall"];
+/// The labs that a first visit keeps, as their rows say. A fault in the rows is told when the texts are built.
+static LABS_AT_ONCE: LazyLock<Vec<String>> = LazyLock::new(|| {
+    let rows = fs::read_to_string(crate::root().join("content/labs.toml"));
+    rows.ok().and_then(|rows| labs_at_once(&rows)).unwrap_or_default()
+});
 /// How the names of parts end that come once somebody asks for them: what looks for a run which breaks a promise, and
 /// what lets people go on writing and reading.
 const ASKED_FOR: [&str; 2] = ["_search", "_living"];
@@ -94,7 +83,15 @@ pub fn is_fetched_at_once(path: &str) -> bool {
 
 /// Whether a first visit leaves out a part of the program.
 pub fn is_later_part(name: &str) -> bool {
-    ASKED_FOR.iter().any(|end| name.ends_with(end)) || !AT_ONCE.iter().any(|part| name.starts_with(part))
+    let mut at_once = AT_ONCE.into_iter().chain(LABS_AT_ONCE.iter().map(String::as_str));
+    ASKED_FOR.iter().any(|end| name.ends_with(end)) || !at_once.any(|part| name.starts_with(part))
+}
+
+fn labs_at_once(rows: &str) -> Option<Vec<String>> {
+    let file = toml::de::DeTable::parse(rows).ok()?.into_inner();
+    let rows = file.get("lab")?.get_ref().as_array()?.iter().map(|row| row.get_ref());
+    let kept = rows.filter(|row| row.get("is_kept_at_once").and_then(|it| it.get_ref().as_bool()) == Some(true));
+    kept.map(|row| Some(row.get("id")?.get_ref().as_str()?.to_owned())).collect()
 }
 
 /// Whether it is a page of the site, which is kept once it was visited.
@@ -115,6 +112,12 @@ fn listed(hashes: &BTreeMap<String, String>, base_path: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_row_of_a_lab_says_whether_a_first_visit_keeps_it() {
+        let parts = ["quorum", "quorum_below", "quorum_search", "flips"];
+        assert_eq!(parts.map(is_later_part), [false, false, true, true]);
+    }
     use crate::build;
 
     const FILES: [(&str, &str); 10] = [

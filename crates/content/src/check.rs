@@ -17,6 +17,7 @@ use crate::words::{Block, Evidence, Inline, Target};
 pub(crate) fn check(root: &Path, content: &Content, problems: &mut Problems) {
     let mut checker = Checker { root, known: Known::of(content), sources: BTreeMap::new(), problems };
     checker.lists(content);
+    checker.labs(&content.labs);
     for topic in &content.topics {
         checker.topic(topic);
     }
@@ -47,7 +48,7 @@ impl<'a> Known<'a> {
             misconceptions: ids(content.misconceptions.iter().map(|misconception| &misconception.id)),
             doubts: ids(content.doubts.iter().map(|doubt| &doubt.id)),
             syllabus: ids(content.syllabus.iter().map(|entry| &entry.id)),
-            labs: topics().flat_map(|topic| &topic.labs).map(String::as_str).collect(),
+            labs: ids(content.labs.iter().map(|lab| &lab.id)),
             notes: content.syllabus.iter().map(|entry| entry.source.as_str()).collect(),
         }
     }
@@ -117,6 +118,20 @@ impl<'a> Checker<'a, '_> {
             self.known(&at, "topic", &doubt.topic, |known| &known.topics);
             self.known(&at, "source note", &doubt.source, |known| &known.notes);
             self.evidence(&at, doubt.evidence.as_ref());
+        }
+    }
+
+    /// The id of a lab is the name of a module, too.
+    fn labs(&mut self, labs: &[Lab]) {
+        for (nth, lab) in labs.iter().enumerate() {
+            let at = Place::new("labs.toml", &lab.id);
+            if at.name.is_empty() || !at.name.chars().all(|c| matches!(c, 'a'..='z' | '_')) {
+                self.fault(&at, "is not the id of a lab; use small letters and underscores, such as `single_leader`");
+            }
+            if labs[..nth].iter().any(|other| other.id == lab.id) {
+                self.fault(&at, "stands twice in this file");
+            }
+            self.known(&at, "topic", &lab.topic, |known| &known.open_topics);
         }
     }
 

@@ -24,6 +24,8 @@ macro_rules! entries {
 entries! {
     /// `topics.toml`
     Topics.topic: Topic,
+    /// `labs.toml`
+    Labs.lab: Lab,
     /// `pillars.toml`
     Pillars.pillar: Pillar,
     /// `glossary.toml`
@@ -40,6 +42,23 @@ entries! {
     Tonight.question: AskedTonight,
     /// `<topic>/cards.toml`
     Cards.cards: Card,
+}
+
+/// A lab.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Lab {
+    /// Its name in links, and that of its folder in the source.
+    pub id: Spanned<String>,
+    /// The id of its topic.
+    pub topic: String,
+    /// What it is called.
+    pub title: String,
+    /// What it answers.
+    pub question: String,
+    /// Whether a first visit keeps it for times without a network.
+    #[serde(default)]
+    pub is_kept_at_once: bool,
 }
 
 /// `<topic>/presets.toml`
@@ -133,8 +152,8 @@ pub struct Topic {
     pub summary: String,
     /// Whether it can be visited yet.
     pub state: State,
-    /// Ids of its labs.
-    #[serde(default)]
+    /// Ids of the labs whose rows name it.
+    #[serde(skip)]
     pub labs: Vec<String>,
     /// Ids of the pillars that it teaches.
     #[serde(default)]

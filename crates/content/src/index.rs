@@ -25,7 +25,25 @@ pub fn index(content: &Content) -> String {
     table("PACKED", "(&str, &[u8])", list(&parts(&content.words()), packed));
     table("LESSONS", "(&str, &str)", list(&lessons(content), |(lab, _)| told("lessons", lab)));
     table("STORIES", "(&str, &str)", list(&stories(content), |(lab, _)| told("story", lab)));
-    out
+    table("LABS", "Lab", list(&content.labs, |lab| format!("rows::{}", lab.id.get_ref().to_uppercase())));
+    out + &lab_rows(&content.labs)
+}
+
+/// Each lab as a constant, and a macro that calls another one with the ids of all. So code without a row does not
+/// compile, and neither does a row without code.
+fn lab_rows(labs: &[Lab]) -> String {
+    let row = |Lab { id, title, question, .. }: &Lab| {
+        let (name, id) = (id.get_ref().to_uppercase(), id.get_ref());
+        format!("pub const {name}: Lab = Lab {{ id: {id:?}, title: {title:?}, question: {question:?} }};\n")
+    };
+    let rows: String = labs.iter().map(row).collect();
+    let ids = labs.iter().map(|lab| lab.id.get_ref().as_str()).collect::<Vec<_>>().join(", ");
+    format!(
+        "pub mod rows {{\nuse super::Lab;\n{rows}}}\n\
+         // The ids in content/labs.toml. Each needs its `pub mod` in src/labs/mod.rs.\n\
+         macro_rules! with_labs {{ ($then:ident) => {{ $then! {{ {ids} }} }}; }}\n\
+         pub(crate) use with_labs;\n"
+    )
 }
 
 /// The build step writes the file.

@@ -17,6 +17,8 @@ use crate::words::{self, Block, Evidence, Inline, Kind, TopicWords, Words};
 pub struct Content {
     /// The map, in teaching order; planned topics have no cards.
     pub topics: Vec<TopicContent>,
+    /// The labs, in teaching order.
+    pub labs: Vec<Lab>,
     /// The ten pillars, in the order of the notes.
     pub pillars: Vec<Pillar>,
     /// The glossary, sorted by title.
@@ -199,6 +201,7 @@ impl TopicContent {
 pub fn load(root: &Path) -> Result<Content, Vec<Problem>> {
     let mut reader = Reader { root, problems: Problems::default() };
     let mut content = Content {
+        labs: reader.toml::<Labs>("labs.toml").lab,
         pillars: reader.toml::<Pillars>("pillars.toml").pillar,
         terms: reader.toml::<Glossary>("glossary.toml").term,
         misconceptions: reader.toml::<Misconceptions>("misconceptions.toml").misconception,
@@ -209,7 +212,9 @@ pub fn load(root: &Path) -> Result<Content, Vec<Problem>> {
         topics: Vec::new(),
     };
     for topic in reader.toml::<Topics>("topics.toml").topic {
-        let topic = reader.topic(topic);
+        let labs = content.labs.iter().filter(|lab| lab.topic == *topic.id.get_ref());
+        let labs = labs.map(|lab| lab.id.get_ref().clone()).collect();
+        let topic = reader.topic(Topic { labs, ..topic });
         content.topics.push(topic);
     }
     content.terms.sort_by_key(|term| term.title.to_lowercase());

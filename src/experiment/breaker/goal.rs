@@ -9,7 +9,7 @@ use crate::content::Challenge;
 use crate::experiment::Experiment;
 use crate::experiment::scene::{Scene, System};
 use crate::experiment::script::Scripted;
-use crate::labs::kit::later::Later;
+use crate::kit::later::Later;
 use crate::link::from_readable;
 use crate::ui::challenges::{Condition, challenges_with};
 

@@ -21,7 +21,7 @@ pub use self::words::told;
 use super::scene::{Scene, System};
 use super::script::Scripted;
 use super::stage::{ranked, verdict_lines};
-use crate::labs::kit::later::{Later, use_later};
+use crate::kit::later::{Later, use_later};
 use crate::ui::panel::changing;
 use crate::ui::verdicts::folded_with;
 

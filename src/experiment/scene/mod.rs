@@ -12,16 +12,16 @@ use yew::prelude::*;
 
 use self::system::use_messages;
 pub use self::system::{System, end, films, fingerprint, still_pictures};
+use super::live;
 use super::script::{Scripted, missing};
 use super::stage::{forked, held_details};
 use super::words;
 use crate::content;
-use crate::labs::kit::drawers::{Drawer, Open, PREDICTIONS_DRAWER, drawer, drawers, use_open};
-use crate::labs::kit::fields::{session_tools, undo_keys};
-use crate::labs::kit::later::{Later, use_later};
-use crate::labs::kit::session::{Session, use_session};
-use crate::labs::kit::story::{Story, use_played, use_story};
-use crate::living;
+use crate::kit::drawers::{Drawer, Open, PREDICTIONS_DRAWER, drawer, drawers, use_open};
+use crate::kit::fields::{session_tools, undo_keys};
+use crate::kit::later::{Later, use_later};
+use crate::kit::session::{Session, use_session};
+use crate::kit::story::{Story, use_played, use_story};
 use crate::loading::use_lessons;
 use crate::site::{Site, use_site};
 use crate::ui::cluster::{Cluster, cluster, legend, place_of_chosen, summary};
@@ -211,7 +211,7 @@ impl<C: Scripted> Scene<C> {
             state,
             Callback::from(move |next: DeskState| {
                 if let (Some(session), Some(Selected::Replica(server)), true) = (&told, next.selected, is_first) {
-                    return session.edit(living::begin_with(Action::Crash(server)));
+                    return session.edit(live::begin_with(Action::Crash(server)));
                 }
                 setter.set(DeskState { selected: next.selected.and_then(&shared), ..next });
             }),
@@ -244,7 +244,7 @@ impl<C: Scripted> Scene<C> {
     /// People go on and on from now on.
     fn begin_to_play(&self) -> Callback<()> {
         let session = self.session.clone();
-        Callback::from(move |()| session.edit(living::begin()))
+        Callback::from(move |()| session.edit(live::begin()))
     }
 
     /// Opens the menu of the first server. Whoever breaks something in the story sees what it costs people who go on.

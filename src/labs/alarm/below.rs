@@ -11,10 +11,10 @@ use super::run::{Facts, quiet_months};
 use super::settings::AlarmConfig;
 use super::words;
 use crate::browser;
-use crate::labs::kit::drawers::{CHALLENGES_DRAWER, drawer};
-use crate::labs::kit::fields::fields;
-use crate::labs::kit::film_page::{self, RESULTS, SETTINGS};
-use crate::labs::kit::session::Session;
+use crate::kit::drawers::{CHALLENGES_DRAWER, drawer};
+use crate::kit::fields::fields;
+use crate::kit::film_page::{self, RESULTS, SETTINGS};
+use crate::kit::session::Session;
 use crate::ui::challenges::{CHALLENGES, challenges};
 use crate::ui::panel::{button, hint, nothing, once_running, panel, paragraph};
 use crate::ui::prometheus;
@@ -55,7 +55,7 @@ pub fn drawers(of: &Below) -> Html {
 }
 
 fn marked(Below { run, .. }: &Below) -> Html {
-    challenges(super::ID, |name, value| condition(name, value, &run.session.config.run, &run.facts))
+    challenges(super::LAB.id, |name, value| condition(name, value, &run.session.config.run, &run.facts))
 }
 
 fn results(Below { run: Run { session, outcome, facts }, .. }: &Below) -> Html {

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::picture::{Layout, drawn};
 use super::settings::AlarmConfig;
-use crate::labs::kit::session::Session;
+use crate::kit::session::Session;
 
 /// What lies over the chart and feels the pointer. A stroke is one step to undo.
 pub fn canvas(session: &Session<AlarmConfig>, layout: &'static Layout) -> Html {

@@ -42,9 +42,9 @@ pub fn condition(name: &str, value: &str, settings: &Settings, facts: &Facts) ->
 mod tests {
     use super::*;
     use crate::content::challenges_of;
+    use crate::kit::setting::{Config, Control};
     use crate::labs::alarm::run::{facts, outcome};
     use crate::labs::alarm::settings::AlarmConfig;
-    use crate::labs::kit::setting::{Config, Control};
     use crate::link;
 
     /// Whether a control of the page can give this value: one that is typed can give any.

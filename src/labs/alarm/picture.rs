@@ -208,9 +208,9 @@ fn times(settings: &Settings, facts: &Facts, layout: &Layout) -> Vec<(String, i3
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::kit::setting::Config;
     use crate::labs::alarm::run::{facts, outcome};
     use crate::labs::alarm::settings::AlarmConfig;
-    use crate::labs::kit::setting::Config;
 
     fn at(query: &str, at: Tick) -> Moment {
         let settings = AlarmConfig::from_query(query).0.run;

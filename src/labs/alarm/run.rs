@@ -7,7 +7,7 @@ use faultline_model::job;
 use faultline_model::tick::Tick;
 
 use super::words;
-use crate::labs::kit::newest::Newest;
+use crate::kit::newest::Newest;
 use crate::ui::diary;
 use crate::ui::film::Film;
 

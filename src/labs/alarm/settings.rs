@@ -4,8 +4,8 @@ use faultline_model::alarm::{Closed, Part, RULES, Settings};
 use faultline_model::tick::Tick;
 
 use super::words;
-use crate::labs::kit::numbers::{A_SECOND, LOADS as OWN_LOADS, Number, Numbers, Piece};
-use crate::labs::kit::setting::{
+use crate::kit::numbers::{A_SECOND, LOADS as OWN_LOADS, Number, Numbers, Piece};
+use crate::kit::setting::{
     Choice, Config, Control, Count, Place, Seed, Setting, Span, Switch, Value, keeps_trace, place, row,
 };
 use crate::link::shortened;
@@ -110,7 +110,7 @@ impl Value<AlarmConfig> for Load {
 }
 
 impl Config for AlarmConfig {
-    const LAB: &'static str = super::ID;
+    const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         row("errors", words::ERRORS, &Errors),
         row("load", words::LOAD, &Load),
@@ -205,7 +205,7 @@ fn fitting(settings: &Settings) -> Tick {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::session::testing;
+    use crate::kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

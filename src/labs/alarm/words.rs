@@ -8,13 +8,10 @@ use faultline_model::tick::Tick;
 
 use super::picture::Watch;
 use super::run::Facts;
-use crate::labs::kit::numbers::Follows;
+use crate::kit::numbers::Follows;
 use crate::ui::number::{fixed, grouped};
 use crate::ui::prometheus::{gone_percent, limit_ppm, long_window, pace, percent};
 use crate::ui::verdicts::{Standing, VerdictLine};
-
-pub const TITLE: &str = "Alarms";
-pub const QUESTION: &str = "Some requests fail. After how long should somebody be woken?";
 
 pub const ERRORS: &str = "Requests that fail";
 pub const CURVE: &str = "Errors over time (or draw them into the chart)";

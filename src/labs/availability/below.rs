@@ -12,7 +12,7 @@ use super::run::Run;
 use super::words;
 use super::year::simulated_year;
 use crate::experiment::words as said;
-use crate::labs::kit::drawers::{self as kit, CHALLENGES_DRAWER, Open, PREDICTIONS_DRAWER, drawer, predictions};
+use crate::kit::drawers::{self as kit, CHALLENGES_DRAWER, Open, PREDICTIONS_DRAWER, drawer, predictions};
 use crate::site::Site;
 use crate::ui::challenges::{CHALLENGES, challenges};
 use crate::ui::predictions::PREDICT_FIRST;
@@ -35,9 +35,9 @@ pub struct Below {
 pub fn drawers(of: &Below) -> Html {
     let Below { bench, run, .. } = of;
     let config = &bench.session.config;
-    let marked = challenges(super::ID, |name, value| condition(name, value, config, run));
+    let marked = challenges(super::LAB.id, |name, value| condition(name, value, config, run));
     let all = vec![
-        drawer(PREDICTIONS_DRAWER, PREDICT_FIRST, predictions(super::ID, &of.waiting)),
+        drawer(PREDICTIONS_DRAWER, PREDICT_FIRST, predictions(super::LAB.id, &of.waiting)),
         drawer(CHALLENGES_DRAWER, CHALLENGES, marked),
         drawer("drawer-improve", words::IMPROVE, improve(bench, run)),
         drawer("drawer-year", words::YEAR, html! { <div class="panels">{ simulated_year(bench, run) }</div> }),

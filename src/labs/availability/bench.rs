@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::picture::Run as Direction;
 use super::settings::AvailabilityConfig;
-use crate::labs::kit::session::Session;
+use crate::kit::session::Session;
 
 /// What the lab's parts share.
 #[derive(Clone, PartialEq)]

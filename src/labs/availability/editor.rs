@@ -11,7 +11,7 @@ use super::asks::{Ask, asks};
 use super::bench::Bench;
 use super::way::Way;
 use super::words;
-use crate::labs::kit::fields::session_tools;
+use crate::kit::fields::session_tools;
 use crate::ui::panel::{button, hint, nothing, select, tool};
 use crate::ui::text_field::{Given, Read, TextField, sentence};
 

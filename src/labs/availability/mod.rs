@@ -26,20 +26,21 @@ mod way;
 mod words;
 mod year;
 
-use super::{Exhibit, Lab, Report, Shown};
-use crate::labs::kit::later::later;
-use crate::labs::kit::setting::{Config, lockable, n_lockable};
+use super::{Exhibit, Report, Shown};
+use crate::content::{self, Lab};
+use crate::kit::later::later;
+use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
 use picture::Run as Direction;
 use run::Run;
 use settings::AvailabilityConfig;
 use yew::{Html, html};
 
-const ID: &str = "availability";
+const LAB: Lab = content::rows::AVAILABILITY;
 
-/// The lab's row.
+/// The lab's code.
 pub const EXHIBIT: Exhibit = Exhibit {
-    lab: Lab { id: ID, title: words::TITLE, question: words::QUESTION },
+    lab: LAB,
     keys: &lockable::<_, { n_lockable(AvailabilityConfig::SETTINGS) }>(AvailabilityConfig::SETTINGS),
     parts: PARTS,
     view: || html! { <view::AvailabilityLab /> },

@@ -10,7 +10,7 @@ use yew::prelude::*;
 use super::bench::Bench;
 use super::run::{Run, common_cause};
 use super::words;
-use crate::labs::kit::fields::field;
+use crate::kit::fields::field;
 use crate::ui::number::significant;
 use crate::ui::panel::{hint, nothing, panel, paragraph, select, status};
 use crate::ui::slider::{Slider, slider};
@@ -70,7 +70,7 @@ pub fn replicas(bench: &Bench) -> Html {
         let reached = if chance.down <= target.down { words::REACHED } else { "" };
         row(words::k_of_n(config.needed, *n), vec![words::percent(*chance), reached.to_owned()])
     };
-    let columns = head(&[words::N_REPLICAS, words::TITLE, words::TARGET]);
+    let columns = head(&[words::N_REPLICAS, super::LAB.title, words::TARGET]);
     panel(
         "replicas",
         words::REPLICAS,
@@ -138,7 +138,7 @@ pub fn nines(run: &Run) -> Html {
         }
     };
     let periods = Period::ALL.map(|period| text(words::per(period)));
-    let columns: Vec<Html> = std::iter::once(text(words::TITLE)).chain(periods).collect();
+    let columns: Vec<Html> = std::iter::once(text(super::LAB.title)).chain(periods).collect();
     panel(
         "nines",
         words::NINES,

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::run::{Run, shared};
 use super::settings::AvailabilityConfig;
 use super::words;
-use crate::labs::kit::setting::Config;
+use crate::kit::setting::Config;
 use crate::site::Site;
 use crate::ui::panel::{changing, fault, hint, panel};
 use crate::ui::table::{head, row, table};
@@ -55,5 +55,5 @@ pub fn take_along(config: &AvailabilityConfig, run: &Rc<Run>, site: &Site, said:
         move || config.to_signed_query(&run.fingerprint())
     };
     let (config, run) = (config.clone(), run.clone());
-    take(super::ID, query, move || words::report(&config, &run), site, said)
+    take(super::LAB.id, query, move || words::report(&config, &run), site, said)
 }

@@ -5,7 +5,7 @@ use faultline_model::diagram::{Diagram, Name};
 use faultline_model::tick::{Tick, parse_duration};
 
 use super::words;
-use crate::labs::kit::setting::{Config, Control, FIELD, Percent, Seed, Setting, Text, Value, keeps_trace, place, row};
+use crate::kit::setting::{Config, Control, FIELD, Percent, Seed, Setting, Text, Value, keeps_trace, place, row};
 use crate::link::shortened;
 use crate::values::{ours, parse_count, parse_percent};
 
@@ -55,7 +55,7 @@ impl AvailabilityConfig {
 }
 
 impl Config for AvailabilityConfig {
-    const LAB: &'static str = super::ID;
+    const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         row(
             "d",
@@ -139,7 +139,7 @@ impl Value<AvailabilityConfig> for Needed {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::session::testing;
+    use crate::kit::session::testing;
     use crate::link;
     use expect_test::expect;
     use proptest::prelude::*;

@@ -18,11 +18,11 @@ use super::run::Run;
 use super::settings::AvailabilityConfig;
 use super::words;
 use crate::browser;
-use crate::labs::kit::drawers::{CHALLENGES_DRAWER, opening, use_open};
-use crate::labs::kit::fields::undo_keys;
-use crate::labs::kit::later::{later, use_later};
-use crate::labs::kit::session::use_session;
-use crate::labs::kit::story::use_story;
+use crate::kit::drawers::{CHALLENGES_DRAWER, opening, use_open};
+use crate::kit::fields::undo_keys;
+use crate::kit::later::{later, use_later};
+use crate::kit::session::use_session;
+use crate::kit::story::use_story;
 use crate::loading::use_lessons;
 use crate::site::use_site;
 use crate::ui::narrow::use_room;
@@ -43,7 +43,7 @@ pub fn AvailabilityLab() -> Html {
     // Where the next part comes.
     let spot = use_state(|| None::<Spot>);
     let said = use_state(Said::default);
-    let waiting = use_lessons(super::ID);
+    let waiting = use_lessons(super::LAB.id);
     let site = use_site();
     let (story, open, drawers) = (use_story(&session), use_open(), use_later(&DRAWERS));
     let direction = if use_room().is_narrow { Direction::Down } else { Direction::Across };

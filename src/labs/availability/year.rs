@@ -8,7 +8,7 @@ use super::bench::Bench;
 use super::picture::Run as Direction;
 use super::run::Run;
 use super::words;
-use crate::labs::kit::fields::fields;
+use crate::kit::fields::fields;
 use crate::ui::number::fixed;
 use crate::ui::panel::{fault, hint, panel, paragraph, status};
 use crate::ui::table::{head, row, table};

@@ -7,8 +7,8 @@ use super::challenge::condition;
 use super::run::Run;
 use super::settings::BalancingConfig;
 use super::words;
-use crate::labs::kit::fields::field;
-use crate::labs::kit::queue_page::{self, Offer};
+use crate::kit::fields::field;
+use crate::kit::queue_page::{self, Offer};
 use crate::ui::challenges::challenges;
 use crate::ui::panel::{hint, once_running, panel, status};
 use crate::ui::table::{head, row, table};
@@ -18,7 +18,7 @@ use crate::ui::verdicts::folded_verdicts;
 pub type Below = queue_page::Below<BalancingConfig, Run>;
 
 static OFFER: Offer<BalancingConfig, Run> = Offer {
-    marked: |of| challenges(super::ID, |name, value| condition(name, value, &of.session.config, &of.run)),
+    marked: |of| challenges(super::LAB.id, |name, value| condition(name, value, &of.session.config, &of.run)),
     own: &[("drawer-limits", words::LIMITS, limits)],
     settings: (words::SETTINGS, &["n", "workers", "work", "s", "timeout", "requests", "seed"], words::RESET),
     fingerprint: Run::fingerprint,

@@ -10,7 +10,7 @@ use faultline_model::queueing::{Outcome, Paced, Rule, Setup, Simulation, Work};
 use faultline_model::tick::Tick;
 
 use super::settings::{BalancingConfig, RULES};
-use crate::labs::kit::newest::Newest;
+use crate::kit::newest::Newest;
 
 /// What 99 of 100 requests stay below, in millionths.
 const P99: u32 = 990_000;

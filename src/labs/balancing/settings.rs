@@ -4,8 +4,8 @@ use faultline_model::queueing::{Paced, Rule, Setup, Work};
 use faultline_model::tick::Tick;
 
 use super::words;
-use crate::labs::kit::numbers::{self, LOADS, Number, Numbers, PerSecond, Piece, TIMEOUTS_MS, WORKS_MS, of_ms, to_ms};
-use crate::labs::kit::setting::{Choice, Config, Place, Seed, Setting, Span, Whole, keeps_trace, place, row};
+use crate::kit::numbers::{self, LOADS, Number, Numbers, PerSecond, Piece, TIMEOUTS_MS, WORKS_MS, of_ms, to_ms};
+use crate::kit::setting::{Choice, Config, Place, Seed, Setting, Span, Whole, keeps_trace, place, row};
 use crate::link::Fields;
 use crate::values::Choices;
 
@@ -166,7 +166,7 @@ impl BalancingConfig {
 }
 
 impl Config for BalancingConfig {
-    const LAB: &'static str = super::ID;
+    const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         row("rule", words::RULE, &Choice { place: place!(rule), choices: RULES, name: words::rule }),
         row(
@@ -212,7 +212,7 @@ impl Config for BalancingConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::session::testing;
+    use crate::kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

@@ -9,9 +9,6 @@ use super::settings::{BalancingConfig, RULES, Trouble};
 use crate::ui::number::{fixed, grouped};
 use crate::ui::verdicts::{Standing, VerdictLine};
 
-pub const TITLE: &str = "Load balancing";
-pub const QUESTION: &str = "Who gets the next request?";
-
 pub const STAGE: &str = "The servers and their queues";
 pub const BESIDE: &str = "Story and controls";
 pub const RULE: &str = "The next request goes";

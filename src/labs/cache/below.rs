@@ -12,9 +12,9 @@ use super::view::SIZES_DRAWER;
 use super::words;
 use crate::content;
 use crate::experiment::words as said;
-use crate::labs::kit::drawers::{self as kit, CHALLENGES_DRAWER, Open, PREDICTIONS_DRAWER, drawer, predictions};
-use crate::labs::kit::session::Session;
-use crate::labs::kit::setting::Config;
+use crate::kit::drawers::{self as kit, CHALLENGES_DRAWER, Open, PREDICTIONS_DRAWER, drawer, predictions};
+use crate::kit::session::Session;
+use crate::kit::setting::Config;
 use crate::site::Site;
 use crate::ui::challenges::{CHALLENGES, challenges};
 use crate::ui::panel::once_running;
@@ -46,7 +46,7 @@ pub struct Below {
 
 /// All that the lab offers. It follows once the picture is painted.
 pub fn drawers(of: &Below) -> Html {
-    let has_lessons = content::lessons(super::ID).is_some();
+    let has_lessons = content::lessons(super::LAB.id).is_some();
     let place = Rc::as_ptr(&of.done) as usize;
     let config = CacheConfig { at: END, ..of.session.config.clone() };
     let stamp = format!("{} {place} {has_lessons} {}", config.to_query(), of.is_narrow);
@@ -56,7 +56,7 @@ pub fn drawers(of: &Below) -> Html {
         html! { <Still stamp={format!("{name} {stamp}")} {view} late={Late { place: ".drawers", is_playing: false }} /> }
     };
     let all = vec![
-        drawer(PREDICTIONS_DRAWER, PREDICT_FIRST, predictions(super::ID, &of.waiting)),
+        drawer(PREDICTIONS_DRAWER, PREDICT_FIRST, predictions(super::LAB.id, &of.waiting)),
         drawer(CHALLENGES_DRAWER, CHALLENGES, still("challenges", marked)),
         drawer(SIZES_DRAWER, words::BY_SIZE, once_running(|| by_size(of))),
         drawer("drawer-figures", words::FIGURES, still("figures", figures)),
@@ -68,7 +68,7 @@ pub fn drawers(of: &Below) -> Html {
 }
 
 fn marked(Below { shown, done, .. }: &Below) -> Html {
-    challenges(super::ID, |name, value| condition(name, value, shown, &done.run))
+    challenges(super::LAB.id, |name, value| condition(name, value, shown, &done.run))
 }
 
 /// Copies the result as text, or the link with the fingerprint of what it shows. Both are of the whole run: the page
@@ -81,5 +81,5 @@ fn take_along(Below { session, done, is_settled, site, said, .. }: &Below) -> Ht
         move || config.to_signed_query(&whole().fingerprint())
     };
     let config = session.config.clone();
-    take(super::ID, query, move || words::report(&config, &whole()), site, said)
+    take(super::LAB.id, query, move || words::report(&config, &whole()), site, said)
 }

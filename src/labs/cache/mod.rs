@@ -18,20 +18,21 @@ mod steps;
 mod view;
 mod words;
 
-use super::{Exhibit, Lab, Report, Shown};
-use crate::labs::kit::later::later;
-use crate::labs::kit::newest::Newest;
-use crate::labs::kit::setting::{Config, lockable, n_lockable};
+use super::{Exhibit, Report, Shown};
+use crate::content::{self, Lab};
+use crate::kit::later::later;
+use crate::kit::newest::Newest;
+use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
 use run::Run;
 use settings::CacheConfig;
 use yew::{Html, html};
 
-const ID: &str = "cache";
+const LAB: Lab = content::rows::CACHE;
 
-/// The lab's row.
+/// The lab's code.
 pub const EXHIBIT: Exhibit = Exhibit {
-    lab: Lab { id: ID, title: words::TITLE, question: words::QUESTION },
+    lab: LAB,
     keys: &lockable::<_, { n_lockable(CacheConfig::SETTINGS) }>(CacheConfig::SETTINGS),
     parts: PARTS,
     view: || html! { <view::CacheLab /> },

@@ -147,7 +147,7 @@ pub fn trouble(run: &Outcome) -> Option<(u32, Option<u32>)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::setting::Config;
+    use crate::kit::setting::Config;
 
     fn run(query: &str) -> Run {
         Run::of(&CacheConfig::from_query(query).0)

@@ -8,8 +8,8 @@ use faultline_model::maths::caching::{hit_share, room_for};
 use faultline_model::tick::Tick;
 
 use super::words;
-use crate::labs::kit::numbers::{LOADS, Number, Numbers, PerSecond, Piece};
-use crate::labs::kit::setting::{
+use crate::kit::numbers::{LOADS, Number, Numbers, PerSecond, Piece};
+use crate::kit::setting::{
     Choice, Config, Control, Count, Place, Seed, Setting, Span, Switch, Text, Whole, keeps_trace, place, row,
 };
 use crate::link::shortened;
@@ -235,7 +235,7 @@ const NUMBERS: Numbers<CacheConfig> = Numbers {
 };
 
 impl Config for CacheConfig {
-    const LAB: &'static str = super::ID;
+    const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         row("show", words::VIEW, &Choice { place: place!(view), choices: VIEWS, name: words::view }),
         row("rule", words::RULE, &Choice { place: place!(rule), choices: RULES, name: words::rule }),
@@ -324,7 +324,7 @@ fn parse_typed(text: &str) -> Result<String, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::session::testing;
+    use crate::kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

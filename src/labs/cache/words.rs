@@ -10,11 +10,8 @@ use faultline_model::tick::Tick;
 
 use super::run::{N_REQUESTS, Run, second_at, trouble};
 use super::settings::{CacheConfig, View, show_zipf};
-use crate::labs::kit::numbers::Follows;
+use crate::kit::numbers::Follows;
 use crate::ui::number::{fixed, grouped};
-
-pub const TITLE: &str = "Cache";
-pub const QUESTION: &str = "What does a cache spare the database, and what happens when it is empty?";
 
 // --- Settings
 

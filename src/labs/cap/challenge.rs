@@ -131,7 +131,7 @@ fn is_cut(told: &dyn Recording, at: Tick) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::setting::Config;
+    use crate::kit::setting::Config;
 
     fn check(query: &str, conditions: &[(&str, &str, bool)]) {
         let config = CapConfig::from_query(&crate::link::from_readable(query)).0;
@@ -192,7 +192,7 @@ mod tests {
             ),
             ("no-answer-without-a-cut", "do=0 crash r1;0 crash r2;1 write c0 r0 x=1".to_owned()),
         ];
-        for challenge in crate::content::challenges_of(super::super::ID) {
+        for challenge in crate::content::challenges_of(super::super::LAB.id) {
             let (_, won) = won.iter().find(|(id, _)| *id == challenge.id).expect("each challenge has a solution here");
             assert!(!is_won(challenge, challenge.start), "{} is won where it starts", challenge.id);
             assert!(is_won(challenge, won), "{}", challenge.id);

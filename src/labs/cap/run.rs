@@ -190,7 +190,7 @@ mod tests {
     use crate::experiment::breaker::testing::{broken, least};
     use crate::experiment::conflicts::Conflict;
     use crate::experiment::words;
-    use crate::labs::kit::setting::Config;
+    use crate::kit::setting::Config;
     use expect_test::{Expect, expect};
     use faultline_model::protocols::consensus::Consensus;
     use faultline_model::protocols::leaderless::Leaderless;

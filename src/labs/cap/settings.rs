@@ -9,11 +9,11 @@ use faultline_model::tick::Tick;
 use faultline_model::world::Setup;
 
 use super::words;
+use crate::experiment::live;
 use crate::experiment::script::{self, Script, Scripted, before_healing};
-use crate::labs::kit::setting::{
+use crate::kit::setting::{
     Choice, Config, Control, FIELD, Place, Setting, Span, Text, Value, Whole, keeps_trace, place, row,
 };
-use crate::living;
 use crate::values::{Choices, n_clients, parse_count, parse_latency, parse_sync, show_sync};
 
 /// The fewest replicas: with two, a majority is both.
@@ -262,9 +262,9 @@ impl Value<CapConfig> for Nodes {
 }
 
 impl Config for CapConfig {
-    const LAB: &'static str = super::ID;
+    const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        living::live(),
+        live::until(),
         row("side", words::SHOW, &Choice { place: place!(show), choices: SHOWS, name: words::show }),
         row("nodes", words::NODES, &Nodes),
         row(
@@ -283,7 +283,7 @@ impl Config for CapConfig {
         script::steps(),
         script::at(),
         row("each", words::EACH, &Whole { place: place!(each), min: 10, max: 100, stops: &[20, 40, 50, 60, 80, 100] }),
-        living::changes(),
+        live::changes(),
     ];
 
     keeps_trace!(script.trace);
@@ -292,7 +292,7 @@ impl Config for CapConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::session::testing;
+    use crate::kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

@@ -8,8 +8,6 @@ use super::settings::{CapConfig, Show, Side, Story};
 use crate::experiment::words::{self, answered, median, slowest, span};
 
 pub const EACH: &str = "Ana and Ben each want";
-pub const TITLE: &str = "CAP";
-pub const QUESTION: &str = "The network is cut. Refuse to answer, or risk a wrong answer?";
 
 pub const STAGE: &str = "The same requests under each system";
 pub const FORK_HINT: &str =
@@ -325,7 +323,7 @@ pub fn shown(run: &SideRun) -> [String; 3] {
 mod tests {
     use super::*;
     use crate::experiment::words::{request, saw};
-    use crate::labs::kit::setting::Config;
+    use crate::kit::setting::Config;
     use expect_test::{Expect, expect};
     use faultline_model::history::Operation;
 

@@ -7,10 +7,10 @@ use super::challenge::condition;
 use super::settings::CommitConfig;
 use super::{fingerprint, runs, words};
 use crate::experiment::words as labels;
-use crate::labs::kit::drawers::{self as kit, CHALLENGES_DRAWER, Open, PREDICTIONS_DRAWER, drawer, predictions};
-use crate::labs::kit::fields::{field, fields, session_tools};
-use crate::labs::kit::session::Session;
-use crate::labs::kit::setting::Config;
+use crate::kit::drawers::{self as kit, CHALLENGES_DRAWER, Open, PREDICTIONS_DRAWER, drawer, predictions};
+use crate::kit::fields::{field, fields, session_tools};
+use crate::kit::session::Session;
+use crate::kit::setting::Config;
 use crate::promise::signed;
 use crate::site::Site;
 use crate::ui::challenges::{CHALLENGES, challenges};
@@ -41,8 +41,8 @@ pub struct Below {
 pub fn drawers(of: &Below) -> Html {
     let config = &of.session.config;
     let all = vec![
-        drawer(PREDICTIONS_DRAWER, PREDICT_FIRST, predictions(super::ID, &of.waiting)),
-        drawer(CHALLENGES_DRAWER, CHALLENGES, challenges(super::ID, |name, value| condition(name, value, config))),
+        drawer(PREDICTIONS_DRAWER, PREDICT_FIRST, predictions(super::LAB.id, &of.waiting)),
+        drawer(CHALLENGES_DRAWER, CHALLENGES, challenges(super::LAB.id, |name, value| condition(name, value, config))),
         drawer("drawer-rules", words::RULES, rules(config)),
         drawer(CHANCES_DRAWER, words::CHANCES, chances(&of.session, *of.open == Some(CHANCES_DRAWER))),
         drawer("drawer-settings", words::SETTINGS, settings(&of.session)),
@@ -106,5 +106,5 @@ fn take_along(of: &Below) -> Html {
         let config = config.clone();
         move || CommitConfig { trace: Some(signed(&fingerprint(&runs(&config)))), ..config.clone() }.to_query()
     };
-    take(super::ID, query, move || words::report(&config, &runs(&config)), &of.site, &of.said)
+    take(super::LAB.id, query, move || words::report(&config, &runs(&config)), &of.site, &of.said)
 }

@@ -15,17 +15,18 @@ use faultline_model::commit::{Run, table};
 use faultline_model::prng::{Fnv1a, short_name};
 use yew::{Html, html};
 
-use super::{Exhibit, Lab, Report, Shown};
-use crate::labs::kit::later::later;
-use crate::labs::kit::setting::{Config, lockable, n_lockable};
+use super::{Exhibit, Report, Shown};
+use crate::content::{self, Lab};
+use crate::kit::later::later;
+use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
 use settings::CommitConfig;
 
-const ID: &str = "commit";
+const LAB: Lab = content::rows::COMMIT;
 
-/// The lab's row.
+/// The lab's code.
 pub const EXHIBIT: Exhibit = Exhibit {
-    lab: Lab { id: ID, title: words::TITLE, question: words::QUESTION },
+    lab: LAB,
     keys: &lockable::<_, { n_lockable(CommitConfig::SETTINGS) }>(CommitConfig::SETTINGS),
     parts: PARTS,
     view: || html! { <view::CommitLab /> },

@@ -4,7 +4,7 @@ use faultline_model::commit::{Keeper, Plan, Silence};
 use faultline_model::tick::Tick;
 
 use super::words;
-use crate::labs::kit::setting::{Choice, Config, Setting, Span, Switch, Whole, keeps_trace, place, row};
+use crate::kit::setting::{Choice, Config, Setting, Span, Switch, Whole, keeps_trace, place, row};
 use crate::values::Choices;
 
 const KEEPERS: Choices<Keeper> = &[("one", Keeper::Coordinator), ("majority", Keeper::Majority)];
@@ -42,7 +42,7 @@ impl Default for CommitConfig {
 }
 
 impl Config for CommitConfig {
-    const LAB: &'static str = super::ID;
+    const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         row("crash", words::CRASH_LABEL, &Switch { place: place!(has_crash), is_inverted: false }),
         row(
@@ -71,7 +71,7 @@ impl Config for CommitConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::session::testing;
+    use crate::kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

@@ -6,11 +6,11 @@ use super::below::{self, Below};
 use super::drawing::drawing;
 use super::settings::CommitConfig;
 use super::{fingerprint, runs, words};
-use crate::labs::kit::drawers::{CHALLENGES_DRAWER, opening, use_open};
-use crate::labs::kit::fields::{field, undo_keys};
-use crate::labs::kit::later::{later, use_later};
-use crate::labs::kit::session::use_session;
-use crate::labs::kit::story::use_story;
+use crate::kit::drawers::{CHALLENGES_DRAWER, opening, use_open};
+use crate::kit::fields::{field, undo_keys};
+use crate::kit::later::{later, use_later};
+use crate::kit::session::use_session;
+use crate::kit::story::use_story;
 use crate::loading::use_lessons;
 use crate::site::use_site;
 use crate::ui::crash_rows::promises;
@@ -26,7 +26,7 @@ later! { static DRAWERS: Below = commit_below::commit_drawers(below::drawers); }
 pub fn CommitLab() -> Html {
     let session = use_session::<CommitConfig>();
     let said = use_state(Said::default);
-    let waiting = use_lessons(super::ID);
+    let waiting = use_lessons(super::LAB.id);
     let (site, room, drawers) = (use_site(), use_room(), use_later(&DRAWERS));
     let (story, open) = (use_story(&session), use_open());
     let config = &session.config;

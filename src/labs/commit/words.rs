@@ -6,9 +6,6 @@ use faultline_model::maths::commit::{any_in_doubt, in_doubt, span};
 use super::settings::CommitConfig;
 use crate::ui::number::fixed;
 
-pub const TITLE: &str = "Both or neither";
-pub const QUESTION: &str = "Two banks must change together, and their coordinator crashes. Who waits?";
-
 pub const STAGE: &str = "What the banks do";
 pub const CONTROLS: &str = "Story and rules";
 pub const RULES: &str = "All rules";

@@ -16,9 +16,9 @@ use super::words;
 use crate::experiment::scene::Scene;
 use crate::experiment::seen::{Named, healing, promises, seen};
 use crate::experiment::words as said;
-use crate::labs::kit::drawers::drawer;
-use crate::labs::kit::newest::Newest;
-use crate::labs::kit::session::Session;
+use crate::kit::drawers::drawer;
+use crate::kit::newest::Newest;
+use crate::kit::session::Session;
 use crate::ui::challenges::{CHALLENGES, challenges};
 use crate::ui::cluster::place_in;
 use crate::ui::desk::{Offer, Offers};
@@ -101,7 +101,7 @@ fn reasons(shown: &Shown) -> Html {
 }
 
 fn marked(shown: &Shown) -> Html {
-    challenges(super::ID, |name, value| condition(name, value, &shown.session().config, &shown.run))
+    challenges(super::LAB.id, |name, value| condition(name, value, &shown.session().config, &shown.run))
 }
 
 /// What can be done to all systems at the playhead.

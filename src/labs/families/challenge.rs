@@ -35,13 +35,13 @@ pub fn condition(name: &str, value: &str, config: &FamiliesConfig, run: &Run) ->
 mod tests {
     use super::*;
     use crate::content::challenges_of;
-    use crate::labs::kit::setting::Config;
+    use crate::kit::setting::Config;
 
     /// The conditions of a challenge that a link does not meet.
     fn open(id: &str, query: &str) -> Vec<String> {
         let config = FamiliesConfig::from_query(&crate::link::from_readable(query)).0;
         let run = Run::of(&config);
-        let challenge = challenges_of(super::super::ID).iter().find(|it| it.id == id).expect(id);
+        let challenge = challenges_of(super::super::LAB.id).iter().find(|it| it.id == id).expect(id);
         let marked = challenge.conditions.iter().map(|(name, value)| condition(name, value, &config, &run));
         marked.flatten().filter(|it| !it.is_met).map(|it| it.words).collect()
     }

@@ -17,19 +17,20 @@ mod words;
 
 use yew::prelude::*;
 
-use super::{Exhibit, Lab, Report, Shown};
+use super::{Exhibit, Report, Shown};
+use crate::content::{self, Lab};
 use crate::experiment::words as said;
-use crate::labs::kit::later::later;
-use crate::labs::kit::setting::{Config, lockable, n_lockable};
+use crate::kit::later::later;
+use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
 use run::Run;
 use settings::FamiliesConfig;
 
-const ID: &str = "families";
+const LAB: Lab = content::rows::FAMILIES;
 
-/// The lab's row.
+/// The lab's code.
 pub const EXHIBIT: Exhibit = Exhibit {
-    lab: Lab { id: ID, title: words::TITLE, question: words::QUESTION },
+    lab: LAB,
     keys: &lockable::<_, { n_lockable(FamiliesConfig::SETTINGS) }>(FamiliesConfig::SETTINGS),
     parts: PARTS,
     view: || html! { <view::FamiliesLab /> },

@@ -170,7 +170,7 @@ mod tests {
     use super::super::run::Run;
     use super::super::settings::FamiliesConfig;
     use super::*;
-    use crate::labs::kit::setting::Config;
+    use crate::kit::setting::Config;
 
     /// What everybody says at the end of a run, a line for each family.
     fn said(query: &str) -> Vec<String> {

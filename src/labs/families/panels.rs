@@ -6,7 +6,7 @@ use super::below::Shown;
 use super::run::{FAMILIES, Family, MEASURES};
 use super::settings::FamiliesConfig;
 use super::words;
-use crate::labs::kit::fields::fields;
+use crate::kit::fields::fields;
 use crate::route::Route;
 use crate::site::Link;
 use crate::ui::number::fixed;

@@ -11,11 +11,11 @@ use faultline_model::tick::Tick;
 use faultline_model::world::{Routing, Setup};
 
 use super::words;
+use crate::experiment::live;
 use crate::experiment::script::{self, Script, Scripted, before_healing};
-use crate::labs::kit::setting::{
+use crate::kit::setting::{
     Choice, Config, Count, FIELD, OFF_ON, Percent, Setting, Span, Text, keeps_trace, place, row,
 };
-use crate::living;
 use crate::values::{Choices, n_clients, ours, parse_latency};
 
 /// Data centres, with one replica and one client each.
@@ -152,9 +152,9 @@ impl Scripted for FamiliesConfig {
 }
 
 impl Config for FamiliesConfig {
-    const LAB: &'static str = super::ID;
+    const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        living::live(),
+        live::until(),
         row("between", words::BETWEEN, &Span { place: place!(between), min: Tick::ZERO, max: BETWEEN_MAX }),
         row(
             "lat",
@@ -175,7 +175,7 @@ impl Config for FamiliesConfig {
         script::seed(),
         script::steps(),
         script::at(),
-        living::changes(),
+        live::changes(),
     ];
 
     keeps_trace!(script.trace);
@@ -184,7 +184,7 @@ impl Config for FamiliesConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::session::testing;
+    use crate::kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

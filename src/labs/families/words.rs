@@ -16,9 +16,6 @@ use crate::experiment::words::{self, converged, median, slowest, span};
 use crate::ui::number::fixed;
 use crate::ui::words::called;
 
-pub const TITLE: &str = "Three families of replication";
-pub const QUESTION: &str = "One leader, several, or none: what do you give up?";
-
 pub const STAGE: &str = "The same traffic under each family";
 pub const FORK_HINT: &str = "Each of the three data centres has one server and one client. What you do happens at the time shown, in all three systems. Later faults are removed. Later requests still run.";
 pub const WRITE_X: &str = "Write x";

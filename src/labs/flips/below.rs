@@ -9,10 +9,10 @@ use super::run::{HIDDEN, Judged, fingerprint, longest};
 use super::settings::FlipsConfig;
 use super::words;
 use crate::experiment::words as labels;
-use crate::labs::kit::drawers::{self as kit, CHALLENGES_DRAWER, Open, PREDICTIONS_DRAWER, drawer, predictions};
-use crate::labs::kit::fields::{fields, session_tools};
-use crate::labs::kit::session::Session;
-use crate::labs::kit::setting::Config;
+use crate::kit::drawers::{self as kit, CHALLENGES_DRAWER, Open, PREDICTIONS_DRAWER, drawer, predictions};
+use crate::kit::fields::{fields, session_tools};
+use crate::kit::session::Session;
+use crate::kit::setting::Config;
 use crate::site::Site;
 use crate::ui::challenges::{CHALLENGES, challenges};
 use crate::ui::panel::{hint, nothing, panel};
@@ -38,8 +38,8 @@ pub struct Below {
 pub fn drawers(of: &Below) -> Html {
     let config = &of.session.config;
     let all = vec![
-        drawer(PREDICTIONS_DRAWER, PREDICT_FIRST, predictions(super::ID, &of.waiting)),
-        drawer(CHALLENGES_DRAWER, CHALLENGES, challenges(super::ID, |name, value| condition(name, value, config))),
+        drawer(PREDICTIONS_DRAWER, PREDICT_FIRST, predictions(super::LAB.id, &of.waiting)),
+        drawer(CHALLENGES_DRAWER, CHALLENGES, challenges(super::LAB.id, |name, value| condition(name, value, config))),
         drawer("drawer-ways", words::WAYS, ways(&of.judged)),
         drawer(LONG_DRAWER, words::LONG, long(*of.open == Some(LONG_DRAWER))),
         drawer("drawer-settings", words::SETTINGS, settings(&of.session)),
@@ -85,5 +85,5 @@ fn take_along(of: &Below) -> Html {
         let config = config.clone();
         move || config.to_signed_query(&fingerprint(&config))
     };
-    take(super::ID, query, move || words::report(&config), &of.site, &of.said)
+    take(super::LAB.id, query, move || words::report(&config), &of.site, &of.said)
 }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::settings::{FlipsConfig, mask};
 use super::words;
 use crate::browser;
-use crate::labs::kit::session::Session;
+use crate::kit::session::Session;
 
 /// The buttons. Tab reaches them as one, and the arrow keys lead from bit to bit.
 #[component]

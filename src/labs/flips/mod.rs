@@ -16,17 +16,18 @@ mod words;
 
 use yew::{Html, html};
 
-use super::{Exhibit, Lab, Report, Shown};
-use crate::labs::kit::later::later;
-use crate::labs::kit::setting::{Config, lockable, n_lockable};
+use super::{Exhibit, Report, Shown};
+use crate::content::{self, Lab};
+use crate::kit::later::later;
+use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
 use settings::FlipsConfig;
 
-const ID: &str = "flips";
+const LAB: Lab = content::rows::FLIPS;
 
-/// The lab's row.
+/// The lab's code.
 pub const EXHIBIT: Exhibit = Exhibit {
-    lab: Lab { id: ID, title: words::TITLE, question: words::QUESTION },
+    lab: LAB,
     keys: &lockable::<_, { n_lockable(FlipsConfig::SETTINGS) }>(FlipsConfig::SETTINGS),
     parts: PARTS,
     view: || html! { <view::FlipsLab /> },

@@ -3,7 +3,7 @@
 use faultline_model::codes::{N_BITS, N_CHARACTERS};
 
 use super::words;
-use crate::labs::kit::setting::{Config, Control, Count, Setting, Text, Whole, keeps_trace, place, row};
+use crate::kit::setting::{Config, Control, Count, Setting, Text, Whole, keeps_trace, place, row};
 use crate::link::shortened;
 
 /// The longest packet that Ethernet carries has so many bits.
@@ -43,7 +43,7 @@ impl FlipsConfig {
 }
 
 impl Config for FlipsConfig {
-    const LAB: &'static str = super::ID;
+    const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         row(
             "message",
@@ -121,7 +121,7 @@ pub fn mask(number: u32) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::session::testing;
+    use crate::kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

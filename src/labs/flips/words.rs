@@ -7,9 +7,6 @@ use super::run::{Judged, hidden, judged};
 use super::settings::{FlipsConfig, is_shown};
 use crate::ui::number::{fixed, grouped};
 
-pub const TITLE: &str = "Changed bits";
-pub const QUESTION: &str = "Some bits changed on the way. Who notices, and who can repair them?";
-
 pub const STAGE: &str = "What arrives";
 pub const CONTROLS: &str = "Story and verdicts";
 pub const BITS: &str = "Bits of the message. Arrow keys move, Enter changes a bit.";

@@ -8,10 +8,10 @@ use yew::prelude::*;
 use super::challenge::condition;
 use super::settings::HealingConfig;
 use super::words;
-use crate::labs::kit::drawers::{CHALLENGES_DRAWER, drawer};
-use crate::labs::kit::fields::fields;
-use crate::labs::kit::film_page::{self, LOG, RESULTS, SETTINGS};
-use crate::labs::kit::session::Session;
+use crate::kit::drawers::{CHALLENGES_DRAWER, drawer};
+use crate::kit::fields::fields;
+use crate::kit::film_page::{self, LOG, RESULTS, SETTINGS};
+use crate::kit::session::Session;
 use crate::ui::challenges::{CHALLENGES, challenges};
 use crate::ui::panel::{once_running, panel};
 use crate::ui::table::{head, row, table};
@@ -47,7 +47,7 @@ pub fn drawers(of: &Below) -> Html {
 }
 
 fn marked(Below { run, .. }: &Below) -> Html {
-    challenges(super::ID, |name, value| condition(name, value, &run.session.config.run, &run.outcome))
+    challenges(super::LAB.id, |name, value| condition(name, value, &run.session.config.run, &run.outcome))
 }
 
 fn results(Below { run, .. }: &Below) -> Html {

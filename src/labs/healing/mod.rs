@@ -14,19 +14,20 @@ mod settings;
 mod view;
 mod words;
 
-use super::{Exhibit, Lab, Report, Shown};
-use crate::labs::kit::film_page;
-use crate::labs::kit::later::later;
-use crate::labs::kit::setting::{Config, lockable, n_lockable};
+use super::{Exhibit, Report, Shown};
+use crate::content::{self, Lab};
+use crate::kit::film_page;
+use crate::kit::later::later;
+use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
 use settings::HealingConfig;
 use yew::{Html, html};
 
-const ID: &str = "healing";
+const LAB: Lab = content::rows::HEALING;
 
-/// The lab's row.
+/// The lab's code.
 pub const EXHIBIT: Exhibit = Exhibit {
-    lab: Lab { id: ID, title: words::TITLE, question: words::QUESTION },
+    lab: LAB,
     keys: &lockable::<_, { n_lockable(HealingConfig::SETTINGS) }>(HealingConfig::SETTINGS),
     parts: PARTS,
     view: || html! { <view::HealingLab /> },

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use faultline_model::platform::{Outcome, Settings, run};
 
 use super::settings::seconds;
-use crate::labs::kit::newest::Newest;
+use crate::kit::newest::Newest;
 use crate::ui::diary;
 use crate::ui::film::Film;
 

@@ -4,7 +4,7 @@ use faultline_model::platform::{Settings, Trouble, Version};
 use faultline_model::tick::Tick;
 
 use super::words;
-use crate::labs::kit::setting::{Choice, Config, Count, Place, Setting, Span, Switch, Whole, keeps_trace, place, row};
+use crate::kit::setting::{Choice, Config, Count, Place, Setting, Span, Switch, Whole, keeps_trace, place, row};
 use crate::values::Choices;
 
 /// What goes wrong or changes, as links say it.
@@ -63,7 +63,7 @@ pub fn seconds(n: u32) -> Tick {
 }
 
 impl Config for HealingConfig {
-    const LAB: &'static str = super::ID;
+    const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         row("busy", words::BUSY, &Whole { place: BUSY_PERCENT, min: 10, max: 100, stops: BUSY }),
         row("trouble", words::TROUBLE, &Choice { place: place!(run.trouble), choices: TROUBLES, name: words::trouble }),
@@ -117,7 +117,7 @@ pub const AT: Place<HealingConfig, Tick> =
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::session::testing;
+    use crate::kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

@@ -8,9 +8,6 @@ use super::picture::Doing;
 use super::settings::seconds;
 use crate::ui::verdicts::{Standing, VerdictLine};
 
-pub const TITLE: &str = "Self-healing";
-pub const QUESTION: &str = "A node fails, load grows, or you update. How long do your users feel it?";
-
 pub const BUSY: &str = "How busy each pod is, in %";
 pub const TROUBLE: &str = "What happens after a minute";
 pub const TIMES: &str = "More requests: so many times as before";

@@ -16,8 +16,8 @@ use super::words;
 use crate::experiment::scene::Scene;
 use crate::experiment::script::Scripted;
 use crate::experiment::stage;
-use crate::labs::kit::drawers::drawer;
-use crate::labs::kit::fields::fields;
+use crate::kit::drawers::drawer;
+use crate::kit::fields::fields;
 use crate::ui::challenges::{CHALLENGES, challenges};
 use crate::ui::cluster::place_in;
 use crate::ui::cluster_state::ClusterState;
@@ -39,7 +39,7 @@ pub fn drawers(Shown { scene, watched }: &Shown) -> Html {
         let watched = watched.clone();
         move |scene: &Scene<MembershipConfig>| {
             let config = scene.config();
-            challenges(super::ID, |name, value| condition(name, value, config, &watched))
+            challenges(super::LAB.id, |name, value| condition(name, value, config, &watched))
         }
     };
     let session = scene.session.clone();

@@ -8,7 +8,7 @@ use super::run::Watched;
 use super::settings::MembershipConfig;
 use super::words;
 use crate::experiment::words as said;
-use crate::labs::kit::setting::Config;
+use crate::kit::setting::Config;
 use crate::ui::challenges::Condition;
 
 /// Marks one condition; none that this lab does not know.

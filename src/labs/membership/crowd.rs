@@ -7,8 +7,8 @@ use yew::prelude::*;
 
 use super::settings::{MembershipConfig, Way};
 use super::words;
-use crate::labs::kit::fields::fields;
-use crate::labs::kit::session::Session;
+use crate::kit::fields::fields;
+use crate::kit::session::Session;
 use crate::ui::panel::{hint, panel, status};
 use crate::work::{self, use_work};
 

@@ -16,20 +16,21 @@ mod square;
 mod view;
 mod words;
 
-use super::{Exhibit, Lab, Report, Shown};
+use super::{Exhibit, Report, Shown};
+use crate::content::{self, Lab};
 use crate::experiment::words as said;
-use crate::labs::kit::later::later;
-use crate::labs::kit::setting::{Config, lockable, n_lockable};
+use crate::kit::later::later;
+use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
 use run::Watched;
 use settings::MembershipConfig;
 use yew::{Html, html};
 
-const ID: &str = "membership";
+const LAB: Lab = content::rows::MEMBERSHIP;
 
-/// The lab's row.
+/// The lab's code.
 pub const EXHIBIT: Exhibit = Exhibit {
-    lab: Lab { id: ID, title: words::TITLE, question: words::QUESTION },
+    lab: LAB,
     keys: &lockable::<_, { n_lockable(MembershipConfig::SETTINGS) }>(MembershipConfig::SETTINGS),
     parts: PARTS,
     view: || html! { <view::MembershipLab /> },

@@ -11,11 +11,9 @@ use faultline_model::tick::Tick;
 use faultline_model::world::Setup;
 
 use super::words;
+use crate::experiment::live;
 use crate::experiment::script::{self, Script, Scripted};
-use crate::labs::kit::setting::{
-    Choice, Config, Count, FIELD, Percent, Setting, Span, Text, Whole, keeps_trace, place, row,
-};
-use crate::living;
+use crate::kit::setting::{Choice, Config, Count, FIELD, Percent, Setting, Span, Text, Whole, keeps_trace, place, row};
 use crate::values::{Choices, millionths, parse_latency, steps_pair};
 
 /// What happens unless the link says otherwise: a server crashes.
@@ -143,9 +141,9 @@ impl Scripted for MembershipConfig {
 }
 
 impl Config for MembershipConfig {
-    const LAB: &'static str = super::ID;
+    const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        living::live(),
+        live::until(),
         row("servers", words::SERVERS, &Count { place: place!(servers), min: 3, max: |_| REPLICAS_MAX }),
         row("way", words::WAY, &Choice { place: place!(way), choices: WAYS, name: words::way }),
         row("helpers", words::HELPERS, &Count { place: place!(helpers), min: 0, max: |_| 5 }),
@@ -182,7 +180,7 @@ impl Config for MembershipConfig {
         script::seed(),
         script::steps(),
         script::at(),
-        living::changes(),
+        live::changes(),
     ];
 
     keeps_trace!(script.trace);
@@ -191,7 +189,7 @@ impl Config for MembershipConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::session::testing;
+    use crate::kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

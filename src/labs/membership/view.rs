@@ -14,9 +14,9 @@ use crate::experiment::held_at;
 use crate::experiment::kinds::MEMBERSHIP;
 use crate::experiment::scene::{Scene, System, Visit, use_run, use_scene};
 use crate::experiment::script::Scripted;
-use crate::labs::kit::fields::fields;
-use crate::labs::kit::later::{later, use_later};
-use crate::labs::kit::session::Session;
+use crate::kit::fields::fields;
+use crate::kit::later::{later, use_later};
+use crate::kit::session::Session;
 use crate::living;
 use crate::ui::cluster::{Cluster, animated};
 use crate::ui::cluster_state::ClusterState;
@@ -125,7 +125,7 @@ fn stages(beliefs: &Beliefs, at: Tick) -> Html {
 fn system(config: MembershipConfig, watched: &Watched) -> System {
     let (protocol, setup) = (config.protocol(), config.setup());
     let held = Rc::new(move |at| held_at(&protocol, &setup, at));
-    System::with(words::TITLE, watched.experiment.clone(), MEMBERSHIP, held)
+    System::with(super::LAB.title, watched.experiment.clone(), MEMBERSHIP, held)
 }
 
 /// The picture of a scenario, to look at.

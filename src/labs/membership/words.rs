@@ -19,9 +19,6 @@ use crate::ui::words::called;
 use crate::values::millionths;
 use crate::work::Words;
 
-pub const TITLE: &str = "Failure detectors";
-pub const QUESTION: &str = "A server is silent. How soon is it taken for dead, and how often wrongly?";
-
 pub const STAGE: &str = "What the servers believe";
 pub const CONTROLS: &str = "Story and settings";
 pub const STAGES: &str = "How soon a crash is known";

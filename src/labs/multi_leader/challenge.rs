@@ -88,8 +88,8 @@ fn n_writers(config: &MultiConfig, account: &Account) -> usize {
 mod tests {
     use super::*;
     use crate::content::challenges_of;
-    use crate::labs::kit::setting::Config;
-    use crate::labs::multi_leader::ID;
+    use crate::kit::setting::Config;
+    use crate::labs::multi_leader::LAB;
 
     fn marked(query: &str) -> (MultiConfig, Run) {
         let config = MultiConfig::from_query(&crate::link::from_readable(query)).0;
@@ -153,7 +153,7 @@ mod tests {
             ),
             ("lose-a-write-to-another", "do=0 write c0 x=1;10 write c1 x=2"),
         ];
-        for challenge in challenges_of(ID) {
+        for challenge in challenges_of(LAB.id) {
             let (_, won) = won.iter().find(|(id, _)| *id == challenge.id).expect("each challenge has a solution here");
             let is_won = |query: &str| {
                 let (config, run) = marked(query);

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::settings::{COUNT_MAX, Counts, MultiConfig};
 use super::words;
-use crate::labs::kit::session::Session;
+use crate::kit::session::Session;
 use crate::ui::panel::{hint, nothing, panel, status};
 use crate::ui::table::{Row, head, table, text};
 

@@ -4,8 +4,8 @@ use yew::prelude::*;
 
 use super::settings::MultiConfig;
 use super::words;
-use crate::labs::kit::fields::{field, fields};
-use crate::labs::kit::session::Session;
+use crate::kit::fields::{field, fields};
+use crate::kit::session::Session;
 use crate::ui::panel::panel;
 
 type Leaders = Session<MultiConfig>;

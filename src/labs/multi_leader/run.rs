@@ -212,7 +212,7 @@ fn overtook(entry: &Entry, known: &[Dot], all: &[Taken]) -> bool {
 mod tests {
     use super::*;
     use crate::experiment::script::Scripted;
-    use crate::labs::kit::setting::Config;
+    use crate::kit::setting::Config;
 
     fn config(query: &str) -> MultiConfig {
         MultiConfig::from_query(&crate::link::from_readable(query)).0

@@ -12,12 +12,12 @@ use faultline_model::version::{Dot, VersionVector};
 use faultline_model::world::{Routing, Setup};
 
 use super::words;
+use crate::experiment::live;
 use crate::experiment::script::{self, Script, Scripted};
-use crate::labs::kit::setting::{
+use crate::kit::setting::{
     Choice, Config, Control, Count, FIELD, Percent, Place, Setting, Text, keeps_trace, place, row,
 };
 use crate::link::shortened;
-use crate::living;
 use crate::values::{Choices, millionths, n_clients, parse_count, parse_latency, parse_span, steps_pair};
 
 /// The fewest data centres and the most.
@@ -242,9 +242,9 @@ impl Scripted for MultiConfig {
 const COMPARED: (Counts, Counts) = (Counts([2, 1, 0]), Counts([1, 2, 0]));
 
 impl Config for MultiConfig {
-    const LAB: &'static str = super::ID;
+    const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        living::live(),
+        live::until(),
         row("story", words::STORY, &Choice { place: STORY, choices: STORIES, name: words::story }),
         row("sites", words::SITES, &Count { place: place!(sites), min: SITES.0, max: |_| SITES.1 }),
         row("followers", words::FOLLOWERS, &Count { place: place!(followers), min: 0, max: |_| FOLLOWERS_MAX }),
@@ -305,7 +305,7 @@ impl Config for MultiConfig {
                 control: Control::Slider { min: 0, max: (GAP_MAX.0 / 1_000) as i32, unit: "ms" },
             },
         ),
-        living::changes(),
+        live::changes(),
     ];
 
     keeps_trace!(script.trace);
@@ -341,7 +341,7 @@ impl fmt::Display for Counts {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::session::testing;
+    use crate::kit::session::testing;
     use expect_test::expect;
     use faultline_model::version::Order;
     use proptest::prelude::*;

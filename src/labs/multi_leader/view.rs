@@ -16,8 +16,8 @@ use crate::experiment::Experiment;
 use crate::experiment::kinds::MULTI_LEADER;
 use crate::experiment::scene::{Scene, System, Visit, use_run, use_scene};
 use crate::experiment::script::Scripted;
-use crate::labs::kit::later::{later, use_later};
-use crate::labs::kit::session::Session;
+use crate::kit::later::{later, use_later};
+use crate::kit::session::Session;
 use crate::living;
 use crate::ui::cluster::{Cluster, still_cluster};
 use crate::ui::cluster_layout::Size;
@@ -63,7 +63,7 @@ fn system(config: &MultiConfig) -> System {
     let experiment = experiment.united(config.conflicts == Conflicts::Merge);
     let (sites, config) = (config.places(), config.clone());
     let held_at = Rc::new(move |at| Run::held_at(&config, at));
-    System::with(words::TITLE, experiment, MULTI_LEADER, held_at).at_sites(sites)
+    System::with(super::LAB.title, experiment, MULTI_LEADER, held_at).at_sites(sites)
 }
 
 /// What stands on each replica's card: a line a key, with all values.

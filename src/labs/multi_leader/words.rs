@@ -15,8 +15,6 @@ use crate::experiment::conflicts::Conflict;
 use crate::experiment::words::{self, span};
 
 pub const GAP: &str = "From Ana’s write to Cleo’s";
-pub const TITLE: &str = "Several leaders";
-pub const QUESTION: &str = "Two people write the same thing at once. Who wins?";
 
 pub const STAGE: &str = "The data centres";
 pub const SIZES: &str = "Data centres and leaders";
@@ -270,7 +268,7 @@ pub fn exact(time: Tick) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::setting::Config;
+    use crate::kit::setting::Config;
     use expect_test::{Expect, expect};
 
     fn run(query: &str) -> (MultiConfig, Run) {

@@ -11,10 +11,10 @@ use super::challenge::condition;
 use super::settings::{OnceConfig, TIES};
 use super::{fingerprint, words};
 use crate::experiment::words as labels;
-use crate::labs::kit::drawers::{self as kit, CHALLENGES_DRAWER, Open, PREDICTIONS_DRAWER, drawer, predictions};
-use crate::labs::kit::fields::{field, fields, session_tools};
-use crate::labs::kit::session::Session;
-use crate::labs::kit::setting::Config;
+use crate::kit::drawers::{self as kit, CHALLENGES_DRAWER, Open, PREDICTIONS_DRAWER, drawer, predictions};
+use crate::kit::fields::{field, fields, session_tools};
+use crate::kit::session::Session;
+use crate::kit::setting::Config;
 use crate::promise::signed;
 use crate::site::Site;
 use crate::ui::challenges::{CHALLENGES, challenges};
@@ -48,9 +48,9 @@ pub struct Below {
 pub fn drawers(of: &Below) -> Html {
     let Below { session, runs, .. } = of;
     let config = &session.config;
-    let marked = challenges(super::ID, |name, value| condition(name, value, config, runs));
+    let marked = challenges(super::LAB.id, |name, value| condition(name, value, config, runs));
     let all = vec![
-        drawer(PREDICTIONS_DRAWER, PREDICT_FIRST, predictions(super::ID, &of.waiting)),
+        drawer(PREDICTIONS_DRAWER, PREDICT_FIRST, predictions(super::LAB.id, &of.waiting)),
         drawer(CHALLENGES_DRAWER, CHALLENGES, marked),
         drawer(HAPPENED_DRAWER, words::HAPPENED, happened(of)),
         drawer("drawer-orders", words::ORDERS, orders(&config.plan)),
@@ -153,5 +153,5 @@ fn take_along(of: &Below) -> Html {
         let (config, runs) = (config.clone(), runs.clone());
         move || OnceConfig { trace: Some(signed(&fingerprint(&runs))), ..config.clone() }.to_query()
     };
-    take(super::ID, query, move || words::report(&config, &runs), &of.site, &of.said)
+    take(super::LAB.id, query, move || words::report(&config, &runs), &of.site, &of.said)
 }

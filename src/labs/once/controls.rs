@@ -8,8 +8,8 @@ use super::picture::Fate;
 use super::settings::OnceConfig;
 use super::words;
 use crate::browser;
-use crate::labs::kit::fields::{field, marking};
-use crate::labs::kit::session::Session;
+use crate::kit::fields::{field, marking};
+use crate::kit::session::Session;
 use crate::ui::crash_rows::promises;
 use crate::ui::panel::changing;
 

@@ -4,7 +4,7 @@ use faultline_model::delivery::{FirstTry, Numbered, Plan, Run, Step};
 use faultline_model::tick::Tick;
 
 use super::words;
-use crate::labs::kit::setting::{Choice, Config, Control, Count, FIELD, Setting, Span, Text, keeps_trace, place, row};
+use crate::kit::setting::{Choice, Config, Control, Count, FIELD, Setting, Span, Text, keeps_trace, place, row};
 use crate::link::shortened;
 use crate::values::{Choices, choice_word, parse_choice, parse_span};
 
@@ -63,7 +63,7 @@ impl OnceConfig {
 }
 
 impl Config for OnceConfig {
-    const LAB: &'static str = super::ID;
+    const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         row(
             "order",
@@ -132,7 +132,7 @@ fn show_kept(kept: &Option<Tick>) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::session::testing;
+    use crate::kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

@@ -8,11 +8,11 @@ use super::controls::{kept, steps};
 use super::drawing::drawing;
 use super::settings::OnceConfig;
 use super::{fingerprint, words};
-use crate::labs::kit::drawers::{CHALLENGES_DRAWER, opening, use_open};
-use crate::labs::kit::fields::undo_keys;
-use crate::labs::kit::later::{later, use_later};
-use crate::labs::kit::session::use_session;
-use crate::labs::kit::story::use_story;
+use crate::kit::drawers::{CHALLENGES_DRAWER, opening, use_open};
+use crate::kit::fields::undo_keys;
+use crate::kit::later::{later, use_later};
+use crate::kit::session::use_session;
+use crate::kit::story::use_story;
 use crate::loading::use_lessons;
 use crate::site::use_site;
 use crate::ui::crash_rows::Rows;
@@ -28,7 +28,7 @@ later! { static DRAWERS: Below = once_below::once_drawers(below::drawers); }
 pub fn OnceLab() -> Html {
     let session = use_session::<OnceConfig>();
     let said = use_state(Said::default);
-    let waiting = use_lessons(super::ID);
+    let waiting = use_lessons(super::LAB.id);
     let (site, room, drawers) = (use_site(), use_room(), use_later(&DRAWERS));
     let (story, open) = (use_story(&session), use_open());
     let config = &session.config;

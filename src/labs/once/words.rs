@@ -6,9 +6,6 @@ use faultline_model::tick::Tick;
 use super::settings::{OnceConfig, STEPS};
 use crate::values::choice_word;
 
-pub const TITLE: &str = "Never, once or twice";
-pub const QUESTION: &str = "A payment is on its way, and a server crashes. How often does Ana pay?";
-
 pub const STAGE: &str = "What Ana pays";
 pub const CONTROLS: &str = "Story and steps";
 pub const HAPPENED: &str = "What happened";

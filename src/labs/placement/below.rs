@@ -13,8 +13,8 @@ use super::view::Shown;
 use super::words;
 use crate::content;
 use crate::experiment::words as said;
-use crate::labs::kit::drawers::{self as kit, CHALLENGES_DRAWER, Open, PREDICTIONS_DRAWER, drawer, predictions};
-use crate::labs::kit::setting::Config;
+use crate::kit::drawers::{self as kit, CHALLENGES_DRAWER, Open, PREDICTIONS_DRAWER, drawer, predictions};
+use crate::kit::setting::Config;
 use crate::site::Site;
 use crate::ui::challenges::{CHALLENGES, challenges};
 use crate::ui::narrow::Room;
@@ -42,7 +42,7 @@ pub struct Below {
 pub fn drawers(of: &Below) -> Html {
     let Below { shown, room: Room { is_narrow, .. }, .. } = of;
     let is_narrow = *is_narrow;
-    let has_lessons = content::lessons(super::ID).is_some();
+    let has_lessons = content::lessons(super::LAB.id).is_some();
     let stamp = format!("{} {} {has_lessons} {is_narrow}", shown.session.config.to_query(), shown.run.fingerprint());
     let still = |name: &str, view: fn(&Shown, bool) -> Html| {
         let shown = shown.clone();
@@ -50,7 +50,7 @@ pub fn drawers(of: &Below) -> Html {
         html! { <Still stamp={format!("{name} {stamp}")} {view} late={Late { place: ".drawers", is_playing: false }} /> }
     };
     let all = vec![
-        drawer(PREDICTIONS_DRAWER, PREDICT_FIRST, predictions(super::ID, &of.waiting)),
+        drawer(PREDICTIONS_DRAWER, PREDICT_FIRST, predictions(super::LAB.id, &of.waiting)),
         drawer(CHALLENGES_DRAWER, CHALLENGES, still("challenges", marked)),
         drawer("drawer-strategies", words::STRATEGIES, strategies(of)),
         drawer("drawer-details", words::DETAILS, still("details", figures)),
@@ -75,7 +75,7 @@ fn own(shown: &Shown, _: bool) -> Html {
 }
 
 fn marked(shown: &Shown, _: bool) -> Html {
-    challenges(super::ID, |name, value| condition(name, value, shown.config(), &shown.run))
+    challenges(super::LAB.id, |name, value| condition(name, value, shown.config(), &shown.run))
 }
 
 /// Copies the result as text, or the link with the fingerprint of what it shows.
@@ -85,5 +85,5 @@ fn take_along(Below { shown, site, said, .. }: &Below) -> Html {
         move || config.to_signed_query(&run.fingerprint())
     };
     let (config, run) = (shown.config().clone(), shown.run.clone());
-    take(super::ID, query, move || words::report(&config, &run), site, said)
+    take(super::LAB.id, query, move || words::report(&config, &run), site, said)
 }

@@ -4,8 +4,8 @@ use yew::prelude::*;
 
 use super::settings::{AccessKind, PlacementConfig, Source, ZIPF_MAX, show_zipf};
 use super::words;
-use crate::labs::kit::fields::{field, fields};
-use crate::labs::kit::session::Session;
+use crate::kit::fields::{field, fields};
+use crate::kit::session::Session;
 use crate::ui::panel::{nothing, panel};
 use crate::ui::slider::{Slider, slider};
 

@@ -252,7 +252,7 @@ impl Frame {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::setting::Config;
+    use crate::kit::setting::Config;
     use crate::prerender::render;
 
     #[derive(Properties, PartialEq)]

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::run::{Asked, Measure, Outcome, Run, Sizing, sizings};
 use super::view::Shown;
 use super::words;
-use crate::labs::kit::fields::fields;
+use crate::kit::fields::fields;
 use crate::ui::panel::{hint, once_running, panel, paragraph, status};
 use crate::ui::table::{Row, head, row, table, text};
 

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::settings::PlacementConfig;
 use super::view::Shown;
 use super::words::routing as words;
-use crate::labs::kit::fields::fields;
+use crate::kit::fields::fields;
 use crate::ui::chart::{Axis, Chart, Series, chart};
 use crate::ui::panel::{hint, panel, status};
 use crate::ui::table::{head, row, table};
@@ -115,7 +115,7 @@ fn wrong(all: &[Routed; 3], is_narrow: bool) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::setting::Config;
+    use crate::kit::setting::Config;
 
     #[test]
     fn a_link_carries_what_differs() {

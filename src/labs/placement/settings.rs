@@ -8,9 +8,7 @@ use faultline_model::placement::salt::{Salting, Side};
 use faultline_model::placement::strategy::{Nodes, Strategy};
 
 use super::words;
-use crate::labs::kit::setting::{
-    Choice, Config, Control, Count, FIELD, Seed, Setting, Text, Whole, keeps_trace, place, row,
-};
+use crate::kit::setting::{Choice, Config, Control, Count, FIELD, Seed, Setting, Text, Whole, keeps_trace, place, row};
 use crate::link::shortened;
 use crate::values::{Choices, parse_whole};
 
@@ -205,7 +203,7 @@ impl PlacementConfig {
 }
 
 impl Config for PlacementConfig {
-    const LAB: &'static str = super::ID;
+    const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         row("data", words::DATA, &Choice { place: place!(source), choices: SOURCES, name: words::source }),
         row(
@@ -339,7 +337,7 @@ fn parse_own_name(text: &str) -> Result<String, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::session::testing;
+    use crate::kit::session::testing;
     use crate::link;
     use expect_test::expect;
     use proptest::prelude::*;

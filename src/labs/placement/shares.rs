@@ -138,7 +138,7 @@ impl Frame {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::setting::Config;
+    use crate::kit::setting::Config;
     use crate::labs::placement::settings::PlacementConfig;
     use crate::prerender::render;
 

@@ -15,9 +15,6 @@ use super::settings::{AccessKind, PlacementConfig, Source, show_weights, show_zi
 use crate::ui::number::grouped;
 use crate::ui::words::called;
 
-pub const TITLE: &str = "Placement";
-pub const QUESTION: &str = "Which server gets which key?";
-
 pub const STAGE: &str = "What each server has to do";
 pub const STRATEGIES: &str = "Five strategies";
 pub const STRATEGIES_LABEL: &str = "The same keys, placed by five strategies";

@@ -7,7 +7,7 @@ use super::panels::{machines, presence, times, ways};
 use super::run::Run;
 use super::settings::QueuesConfig;
 use super::words;
-use crate::labs::kit::queue_page::{self, Offer};
+use crate::kit::queue_page::{self, Offer};
 use crate::ui::challenges::challenges;
 use crate::ui::verdicts::folded_verdicts;
 
@@ -15,7 +15,7 @@ use crate::ui::verdicts::folded_verdicts;
 pub type Below = queue_page::Below<QueuesConfig, Run>;
 
 static OFFER: Offer<QueuesConfig, Run> = Offer {
-    marked: |of| challenges(super::ID, |name, value| condition(name, value, &of.session.config, &of.run)),
+    marked: |of| challenges(super::LAB.id, |name, value| condition(name, value, &of.session.config, &of.run)),
     own: &[
         ("drawer-times", words::TIMES, waits),
         ("drawer-ways", words::WAYS, |of| ways(&of.run)),

@@ -12,19 +12,20 @@ mod settings;
 mod view;
 mod words;
 
-use super::{Exhibit, Lab, Report, Shown};
-use crate::labs::kit::later::later;
-use crate::labs::kit::setting::{Config, lockable, n_lockable};
+use super::{Exhibit, Report, Shown};
+use crate::content::{self, Lab};
+use crate::kit::later::later;
+use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
 use run::Run;
 use settings::QueuesConfig;
 use yew::{Html, html};
 
-const ID: &str = "queues";
+const LAB: Lab = content::rows::QUEUES;
 
-/// The lab's row.
+/// The lab's code.
 pub const EXHIBIT: Exhibit = Exhibit {
-    lab: Lab { id: ID, title: words::TITLE, question: words::QUESTION },
+    lab: LAB,
     keys: &lockable::<_, { n_lockable(QueuesConfig::SETTINGS) }>(QueuesConfig::SETTINGS),
     parts: PARTS,
     view: || html! { <view::QueuesLab /> },

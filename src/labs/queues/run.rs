@@ -9,7 +9,7 @@ use faultline_model::queueing::{Outcome, Paced, Rule, Setup, Simulation};
 use faultline_model::tick::Tick;
 
 use super::settings::QueuesConfig;
-use crate::labs::kit::newest::Newest;
+use crate::kit::newest::Newest;
 
 /// What 99 of 100 requests stay below, in millionths.
 pub const P99: u32 = 990_000;

@@ -5,8 +5,8 @@ use faultline_model::queueing::{Paced, Rule, SERVERS_MAX, Setup, Work};
 use faultline_model::tick::Tick;
 
 use super::words;
-use crate::labs::kit::numbers::{self, LOADS, Number, Numbers, PerSecond, Piece, TIMEOUTS_MS, WORKS_MS, of_ms, to_ms};
-use crate::labs::kit::setting::{Choice, Config, Percent, Place, Seed, Setting, Span, Whole, keeps_trace, place, row};
+use crate::kit::numbers::{self, LOADS, Number, Numbers, PerSecond, Piece, TIMEOUTS_MS, WORKS_MS, of_ms, to_ms};
+use crate::kit::setting::{Choice, Config, Percent, Place, Seed, Setting, Span, Whole, keeps_trace, place, row};
 use crate::link::Fields;
 use crate::values::{Choices, ours};
 
@@ -156,7 +156,7 @@ const NUMBERS: Numbers<QueuesConfig> = Numbers {
 };
 
 impl Config for QueuesConfig {
-    const LAB: &'static str = super::ID;
+    const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         row("busy", words::BUSY, &Whole { place: BUSY_PLACE, min: 5, max: 120, stops: BUSY }),
         row("load", words::LOAD, &PerSecond { place: PER_S }),
@@ -198,7 +198,7 @@ impl Config for QueuesConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::session::testing;
+    use crate::kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

@@ -13,9 +13,6 @@ use super::settings::{Line, QueuesConfig};
 use crate::ui::number::{fixed, grouped, significant};
 use crate::ui::verdicts::{Standing, VerdictLine};
 
-pub const TITLE: &str = "Queues";
-pub const QUESTION: &str = "How long does everybody wait?";
-
 pub const STAGE: &str = "The queue and its servers";
 pub const BESIDE: &str = "Story and controls";
 pub const BUSY: &str = "Servers are busy, in percent of the time";

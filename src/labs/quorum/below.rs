@@ -20,9 +20,9 @@ use crate::experiment::breaker::goal::challenges;
 use crate::experiment::breaker::{Quest, breakable_promises, search};
 use crate::experiment::scene::Scene;
 use crate::experiment::script::Scripted;
-use crate::labs::kit::drawers::drawer;
-use crate::labs::kit::later::later;
-use crate::labs::kit::setting::Config;
+use crate::kit::drawers::drawer;
+use crate::kit::later::later;
+use crate::kit::setting::Config;
 use crate::ui::challenges::CHALLENGES;
 use crate::ui::desk::{Offer, Offers};
 use crate::ui::panel::{nothing, panel};
@@ -74,7 +74,7 @@ fn Drawers(DrawersProps { scene }: &DrawersProps) -> Html {
     let stamp = use_mut_ref(String::new);
     if sampled.is_settled || stamp.borrow().is_empty() {
         let query = scene.config().timeless().to_query();
-        let (is_narrow, has_lessons) = (scene.room.is_narrow, content::lessons(super::ID).is_some());
+        let (is_narrow, has_lessons) = (scene.room.is_narrow, content::lessons(super::LAB.id).is_some());
         *stamp.borrow_mut() = format!("{query} {} {is_narrow} {has_lessons}", sampled.evaluated.is_some());
     }
     let stamp = stamp.borrow().clone();

@@ -4,8 +4,8 @@ use yew::prelude::*;
 
 use super::settings::QuorumConfig;
 use super::words;
-use crate::labs::kit::fields::fields;
-use crate::labs::kit::session::Session;
+use crate::kit::fields::fields;
+use crate::kit::session::Session;
 use crate::ui::panel::panel;
 
 type Quorums = Session<QuorumConfig>;

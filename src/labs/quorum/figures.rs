@@ -6,8 +6,8 @@ use yew::prelude::*;
 use super::run::{AGES, Exact, looked_at};
 use super::settings::QuorumConfig;
 use super::words;
-use crate::labs::kit::fields::field;
-use crate::labs::kit::session::Session;
+use crate::kit::fields::field;
+use crate::kit::session::Session;
 use crate::ui::panel::{hint, nothing, panel, paragraph};
 use crate::ui::table::{Row, head, row, table};
 

@@ -8,11 +8,11 @@ use faultline_model::tick::Tick;
 use faultline_model::world::Setup;
 
 use super::words;
+use crate::experiment::live;
 use crate::experiment::script::{self, Script, Scripted};
-use crate::labs::kit::setting::{
+use crate::kit::setting::{
     Choice, Config, Control, Count, FIELD, OFF_ON, Percent, Place, Setting, Span, Switch, Text, keeps_trace, place, row,
 };
-use crate::living;
 use crate::values::{Choices, millionths, n_clients, ours, parse_latency, parse_sync, show_sync, steps_pair};
 
 /// The greatest N.
@@ -189,9 +189,9 @@ impl Scripted for QuorumConfig {
 }
 
 impl Config for QuorumConfig {
-    const LAB: &'static str = super::ID;
+    const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        living::live(),
+        live::until(),
         row("n", words::N_LABEL, &Count { place: N, min: 1, max: |_| N_MAX }),
         row("w", words::W_LABEL, &Count { place: W, min: 1, max: |of| of.n }),
         row("r", words::R_LABEL, &Count { place: R, min: 1, max: |of| of.n }),
@@ -236,7 +236,7 @@ impl Config for QuorumConfig {
         script::seed(),
         script::steps(),
         script::at(),
-        living::changes(),
+        live::changes(),
     ];
 
     keeps_trace!(script.trace);
@@ -245,7 +245,7 @@ impl Config for QuorumConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::session::testing;
+    use crate::kit::session::testing;
     use expect_test::expect;
     use faultline_model::checks::Property;
     use proptest::prelude::*;
@@ -284,7 +284,7 @@ mod tests {
 
     #[test]
     fn in_the_story_a_read_is_stale_as_soon_as_the_quorums_need_not_meet() {
-        let last = crate::content::story(super::super::ID).and_then(<[_]>::last).expect("a story has steps");
+        let last = crate::content::story(super::super::LAB.id).and_then(<[_]>::last).expect("a story has steps");
         for latency in ["2ms..8ms", "5ms", "exp 5ms", "lnkd-ssd", "lnkd-disk"] {
             for (r, w) in (1..=3).flat_map(|r| (1..=3).map(move |w| (r, w))) {
                 let query = format!("r={r}&w={w}&lat={latency}&{}", last.scenario);

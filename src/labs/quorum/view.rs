@@ -13,8 +13,8 @@ use crate::experiment::kinds::LEADERLESS;
 use crate::experiment::scene::{Scene, System, Visit, use_run, use_scene};
 use crate::experiment::script::Scripted;
 use crate::experiment::stage::held_lines;
-use crate::labs::kit::later::{later, use_later};
-use crate::labs::kit::session::Session;
+use crate::kit::later::{later, use_later};
+use crate::kit::session::Session;
 use crate::living;
 use crate::ui::cluster::{Cluster, still_cluster};
 use crate::ui::cluster_layout::Size;
@@ -37,7 +37,7 @@ pub fn QuorumLab() -> Html {
 fn Staged(Visit { session }: &Visit<QuorumConfig>) -> Html {
     let config = &session.config;
     let systems = use_memo((config.protocol(), config.setup()), |(protocol, setup)| {
-        vec![System::of(words::TITLE, protocol.clone(), setup.clone(), protocol.n, LEADERLESS)]
+        vec![System::of(super::LAB.title, protocol.clone(), setup.clone(), protocol.n, LEADERLESS)]
     });
     let scene = use_scene(session, systems.clone());
     let (deeds, promises, drawers) = (use_later(&DEEDS), use_later(&PROMISES), use_later(&DRAWERS));
@@ -90,7 +90,7 @@ pub fn picture(config: &QuorumConfig, size: Size) -> Html {
         size,
         wrong: &experiment.wrong(),
         sites: None,
-        label: words::TITLE,
+        label: super::LAB.title,
     };
     still_cluster(&picture, at)
 }

@@ -11,9 +11,6 @@ use super::settings::QuorumConfig;
 use crate::experiment::{Experiment, words};
 use crate::ui::number::{fixed, grouped, rounded};
 
-pub const TITLE: &str = "Quorums";
-pub const QUESTION: &str = "How many servers must answer before you can trust a read?";
-
 pub const STAGE: &str = "The cluster";
 pub const WRITE: &str = "Write x";
 pub const READ: &str = "Read x";

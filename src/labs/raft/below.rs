@@ -16,9 +16,9 @@ use crate::experiment::breaker::{Quest, breakable_promises, search};
 use crate::experiment::scene::Scene;
 use crate::experiment::script::Scripted;
 use crate::experiment::stage;
-use crate::labs::kit::drawers::drawer;
-use crate::labs::kit::fields::fields;
-use crate::labs::kit::later::later;
+use crate::kit::drawers::drawer;
+use crate::kit::fields::fields;
+use crate::kit::later::later;
 use crate::ui::challenges::{CHALLENGES, challenges};
 use crate::ui::cluster::place_in;
 use crate::ui::desk::{Offer, Offers, Selected};
@@ -75,7 +75,7 @@ fn take_along(scene: &Shown) -> Html {
 
 fn marked(scene: &Shown) -> Html {
     let (config, experiment) = (scene.config(), &scene.systems[0].experiment);
-    challenges(super::ID, |name, value| condition(name, value, config, experiment))
+    challenges(super::LAB.id, |name, value| condition(name, value, config, experiment))
 }
 
 /// What can be done to the cluster at the playhead.

@@ -6,7 +6,7 @@ use super::run::Elections;
 use super::settings::RaftConfig;
 use super::words;
 use crate::experiment::{Experiment, words as said};
-use crate::labs::kit::setting::Config;
+use crate::kit::setting::Config;
 use crate::ui::challenges::Condition;
 
 /// Marks one condition; none that this lab does not know.

@@ -15,19 +15,20 @@ mod trials;
 mod view;
 mod words;
 
-use super::{Exhibit, Lab, Report, Shown};
+use super::{Exhibit, Report, Shown};
+use crate::content::{self, Lab};
 use crate::experiment::words as said;
-use crate::labs::kit::later::later;
-use crate::labs::kit::setting::{Config, lockable, n_lockable};
+use crate::kit::later::later;
+use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
 use settings::RaftConfig;
 use yew::{Html, html};
 
-const ID: &str = "raft";
+const LAB: Lab = content::rows::RAFT;
 
-/// The lab's row.
+/// The lab's code.
 pub const EXHIBIT: Exhibit = Exhibit {
-    lab: Lab { id: ID, title: words::TITLE, question: words::QUESTION },
+    lab: LAB,
     keys: &lockable::<_, { n_lockable(RaftConfig::SETTINGS) }>(RaftConfig::SETTINGS),
     parts: PARTS,
     view: || html! { <view::RaftLab /> },

@@ -62,7 +62,7 @@ impl Elections {
 mod tests {
     use super::*;
     use crate::experiment::breaker::testing::broken;
-    use crate::labs::kit::setting::Config;
+    use crate::kit::setting::Config;
 
     #[test]
     fn what_is_found_breaks_the_promise_in_the_lab() {

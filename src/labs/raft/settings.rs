@@ -8,11 +8,11 @@ use faultline_model::tick::Tick;
 use faultline_model::world::{Routing, Setup};
 
 use super::words;
+use crate::experiment::live;
 use crate::experiment::script::{self, Script, Scripted};
-use crate::labs::kit::setting::{
+use crate::kit::setting::{
     Choice, Config, Count, FIELD, Percent, Place, Setting, Span, Switch, Text, keeps_trace, place, row,
 };
-use crate::living;
 use crate::values::{Choices, millionths, n_clients, parse_latency, steps_pair};
 
 /// The most servers.
@@ -143,9 +143,9 @@ macro_rules! rule {
 }
 
 impl Config for RaftConfig {
-    const LAB: &'static str = super::ID;
+    const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        living::live(),
+        live::until(),
         rule!("newest", words::NEWEST, NewestLog),
         rule!("first", words::FIRST, CommitFirst),
         rule!("log", words::LOG, KeepLog),
@@ -173,7 +173,7 @@ impl Config for RaftConfig {
         script::seed(),
         script::steps(),
         script::at(),
-        living::changes(),
+        live::changes(),
     ];
 
     keeps_trace!(script.trace);
@@ -182,7 +182,7 @@ impl Config for RaftConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::session::testing;
+    use crate::kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

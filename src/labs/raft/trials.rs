@@ -10,7 +10,7 @@ use yew::prelude::*;
 use super::settings::RaftConfig;
 use super::words;
 use crate::experiment::script::Scripted;
-use crate::labs::kit::session::Session;
+use crate::kit::session::Session;
 use crate::ui::panel::{button, changing, hint};
 use crate::work::{self, use_work};
 

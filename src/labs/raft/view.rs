@@ -11,9 +11,9 @@ use crate::experiment::held_at;
 use crate::experiment::kinds::RAFT;
 use crate::experiment::scene::{Scene, System, Visit, use_run, use_scene};
 use crate::experiment::script::Scripted;
-use crate::labs::kit::fields::fields;
-use crate::labs::kit::later::{later, use_later};
-use crate::labs::kit::session::Session;
+use crate::kit::fields::fields;
+use crate::kit::later::{later, use_later};
+use crate::kit::session::Session;
 use crate::living;
 use crate::ui::cluster::{Cluster, animated};
 use crate::ui::desk::Desk;
@@ -84,7 +84,7 @@ fn stage(scene: &Shown, menu: Html) -> Html {
 fn system(config: RaftConfig) -> System {
     let experiment = run::unjudged(&config);
     let (protocol, setup) = (config.protocol(), config.setup());
-    System::with(words::TITLE, experiment, RAFT, std::rc::Rc::new(move |at| held_at(&protocol, &setup, at)))
+    System::with(super::LAB.title, experiment, RAFT, std::rc::Rc::new(move |at| held_at(&protocol, &setup, at)))
 }
 
 /// The picture of a scenario, to look at.

@@ -14,9 +14,6 @@ use crate::ui::number::fixed;
 use crate::ui::words::called;
 use crate::work::Words;
 
-pub const TITLE: &str = "Raft";
-pub const QUESTION: &str = "Raft is a handful of rules. Take one away: what breaks?";
-
 pub const STAGE: &str = "The servers and their logs";
 pub const RULES: &str = "The rules";
 pub const NEWEST: &str = "Only the newest log may lead";

@@ -15,10 +15,10 @@ use super::settings::RebalancingConfig;
 use super::words;
 use crate::content;
 use crate::experiment::words as said;
-use crate::labs::kit::drawers::{self as kit, CHALLENGES_DRAWER, Open, PREDICTIONS_DRAWER, drawer, predictions};
-use crate::labs::kit::fields::field;
-use crate::labs::kit::session::Session;
-use crate::labs::kit::setting::Config;
+use crate::kit::drawers::{self as kit, CHALLENGES_DRAWER, Open, PREDICTIONS_DRAWER, drawer, predictions};
+use crate::kit::fields::field;
+use crate::kit::session::Session;
+use crate::kit::setting::Config;
 use crate::site::Site;
 use crate::ui::challenges::{CHALLENGES, challenges};
 use crate::ui::panel::{once_running, panel};
@@ -46,7 +46,7 @@ pub struct Below {
 
 /// All that the lab offers. It follows once the picture is painted, and stays while nothing changes it.
 pub fn drawers(of: &Below) -> Html {
-    let has_lessons = content::lessons(super::ID).is_some();
+    let has_lessons = content::lessons(super::LAB.id).is_some();
     // Of two outcomes at one place, one is gone.
     let place = of.curves.as_ref().map_or(0, |curves| Rc::as_ptr(curves) as usize);
     let run = Rc::as_ptr(&of.run) as usize;
@@ -57,7 +57,7 @@ pub fn drawers(of: &Below) -> Html {
         html! { <Still stamp={format!("{name} {stamp}")} {view} late={Late { place: ".drawers", is_playing: false }} /> }
     };
     let all = vec![
-        drawer(PREDICTIONS_DRAWER, PREDICT_FIRST, predictions(super::ID, &of.waiting)),
+        drawer(PREDICTIONS_DRAWER, PREDICT_FIRST, predictions(super::LAB.id, &of.waiting)),
         drawer(CHALLENGES_DRAWER, CHALLENGES, still("challenges", marked)),
         drawer("drawer-figures", words::FIGURES, still("figures", compared_figures)),
         drawer("drawer-even", words::EVEN_CURVE, still("even", evenness)),
@@ -79,7 +79,7 @@ pub fn drawers(of: &Below) -> Html {
 }
 
 fn marked(Below { shown, run, .. }: &Below) -> Html {
-    challenges(super::ID, |name, value| condition(name, value, shown, run))
+    challenges(super::LAB.id, |name, value| condition(name, value, shown, run))
 }
 
 fn compared_figures(Below { shown, run, .. }: &Below) -> Html {
@@ -120,5 +120,5 @@ fn take_along(Below { shown, run, site, said, .. }: &Below) -> Html {
         move || config.to_signed_query(&run.fingerprint())
     };
     let (config, run) = (shown.clone(), run.clone());
-    take(super::ID, query, move || words::report(&config, &run), site, said)
+    take(super::LAB.id, query, move || words::report(&config, &run), site, said)
 }

@@ -8,8 +8,8 @@ use yew::prelude::*;
 
 use super::settings::{Kind, N_KEYS_MAX, RebalancingConfig};
 use super::words;
-use crate::labs::kit::fields::{field, session_tools};
-use crate::labs::kit::session::Session;
+use crate::kit::fields::{field, session_tools};
+use crate::kit::session::Session;
 use crate::ui::panel::{select, tool};
 use crate::ui::text_field::{Given, Read, TextField, sentence};
 use crate::values::parse_whole;

@@ -225,7 +225,7 @@ impl Frame {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::setting::Config;
+    use crate::kit::setting::Config;
 
     fn moved(kind: Kind, query: &str) -> Option<[usize; 2]> {
         let (config, notes) = RebalancingConfig::from_query(query);

@@ -251,7 +251,7 @@ pub fn clients(config: &RebalancingConfig, side: &Side) -> Option<Vec<[u16; 2]>>
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::setting::Config;
+    use crate::kit::setting::Config;
 
     #[test]
     fn few_keys_may_weigh_any_amount() {

@@ -7,7 +7,7 @@ use faultline_model::placement::rebalance::{
 use faultline_model::placement::ring::{NODES_MAX, Node, VNODES_MAX, WEIGHT_MAX};
 
 use super::words;
-use crate::labs::kit::setting::{
+use crate::kit::setting::{
     Choice, Config, Control, Count, FIELD, Place, Seed, Setting, Text, Value, Whole, keeps_trace, place, row,
 };
 use crate::link::shortened;
@@ -205,7 +205,7 @@ impl RebalancingConfig {
 }
 
 impl Config for RebalancingConfig {
-    const LAB: &'static str = super::ID;
+    const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         row("scheme", words::SCHEME, &Choice { place: place!(kind), choices: KINDS, name: words::scheme }),
         row("n", words::NODES, &Whole { place: N, min: 1, max: N_NODES_MAX, stops: NODES }),
@@ -408,7 +408,7 @@ fn show_weights(weights: &[Node]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::session::testing;
+    use crate::kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

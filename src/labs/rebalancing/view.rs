@@ -13,12 +13,12 @@ use super::run::{self, Compare, Run};
 use super::sampling::use_curves;
 use super::settings::{Kind, RebalancingConfig};
 use super::words;
-use crate::labs::kit::drawers::{CHALLENGES_DRAWER, opening, use_open};
-use crate::labs::kit::fields::{field, undo_keys};
-use crate::labs::kit::later::{later, use_later};
-use crate::labs::kit::session::{Session, use_session};
-use crate::labs::kit::story::use_story;
-use crate::labs::kit::unfinished::{unfinished, use_first_picture};
+use crate::kit::drawers::{CHALLENGES_DRAWER, opening, use_open};
+use crate::kit::fields::{field, undo_keys};
+use crate::kit::later::{later, use_later};
+use crate::kit::session::{Session, use_session};
+use crate::kit::story::use_story;
+use crate::kit::unfinished::{unfinished, use_first_picture};
 use crate::loading::use_lessons;
 use crate::site::use_site;
 use crate::ui::cell_map;
@@ -43,7 +43,7 @@ later! { static DRAWERS: Below = rebalancing_below::rebalancing_drawers(below::d
 pub fn RebalancingLab() -> Html {
     let session = use_session::<RebalancingConfig>();
     let said = use_state(Said::default);
-    let waiting = use_lessons(super::ID);
+    let waiting = use_lessons(super::LAB.id);
     let site = use_site();
     let config = &session.config;
     let work = use_work(config.scenario(), || Some(Compare::new(config)));

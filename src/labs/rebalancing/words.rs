@@ -13,9 +13,6 @@ use super::settings::{Kind, RebalancingConfig};
 use crate::ui::cell_map::Below;
 use crate::ui::number::{fixed, grouped};
 
-pub const TITLE: &str = "Rebalancing and the ring";
-pub const QUESTION: &str = "A server joins. How many keys have to move?";
-
 pub const STAGE: &str = "What moves";
 pub const SETTINGS: &str = "Settings";
 pub const SCHEME: &str = "Scheme to show";

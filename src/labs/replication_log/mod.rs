@@ -10,18 +10,19 @@ mod run;
 mod settings;
 mod words;
 
-use super::{Exhibit, Lab, Report, Shown};
-use crate::labs::kit::later::later;
-use crate::labs::kit::setting::{Config, lockable, n_lockable};
+use super::{Exhibit, Report, Shown};
+use crate::content::{self, Lab};
+use crate::kit::later::later;
+use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
 use settings::LogConfig;
 use yew::{Html, html};
 
-const ID: &str = "replication_log";
+const LAB: Lab = content::rows::REPLICATION_LOG;
 
-/// The lab's row.
+/// The lab's code.
 pub const EXHIBIT: Exhibit = Exhibit {
-    lab: Lab { id: ID, title: words::TITLE, question: words::QUESTION },
+    lab: LAB,
     keys: &lockable::<_, { n_lockable(LogConfig::SETTINGS) }>(LogConfig::SETTINGS),
     parts: PARTS,
     view: || html! { <panels::ReplicationLogLab /> },

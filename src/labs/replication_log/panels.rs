@@ -9,11 +9,11 @@ use super::drawing::drawing;
 use super::settings::LogConfig;
 use super::{run, words};
 use crate::experiment::words as said;
-use crate::labs::kit::drawers::{PREDICTIONS_DRAWER, drawer, drawers, opening, use_open};
-use crate::labs::kit::fields::{field, session_tools, undo_keys};
-use crate::labs::kit::session::{Session, use_session};
-use crate::labs::kit::setting::Config;
-use crate::labs::kit::story::use_story;
+use crate::kit::drawers::{PREDICTIONS_DRAWER, drawer, drawers, opening, use_open};
+use crate::kit::fields::{field, session_tools, undo_keys};
+use crate::kit::session::{Session, use_session};
+use crate::kit::setting::Config;
+use crate::kit::story::use_story;
 use crate::loading::use_lessons;
 use crate::site::use_site;
 use crate::ui::narrow::use_room;
@@ -29,7 +29,7 @@ use crate::values::ours;
 #[component]
 pub fn ReplicationLogLab() -> Html {
     let session = use_session::<LogConfig>();
-    let waiting = use_lessons(super::ID);
+    let waiting = use_lessons(super::LAB.id);
     let copied = use_state(Said::default);
     let site = use_site();
     let room = use_room();
@@ -57,9 +57,9 @@ pub fn ReplicationLogLab() -> Html {
                 </section>
             </div>
             { drawers(&open, vec![
-                drawer(PREDICTIONS_DRAWER, PREDICT_FIRST, html! { <Predictions lab={super::ID} {waiting} /> }),
+                drawer(PREDICTIONS_DRAWER, PREDICT_FIRST, html! { <Predictions lab={super::LAB.id} {waiting} /> }),
                 drawer("drawer-twin", words::TWIN, html! { <div class="panels">{ twin(&outcome) }</div> }),
-                drawer("drawer-share", said::SHARE, take(super::ID, query, report, &site, &copied)),
+                drawer("drawer-share", said::SHARE, take(super::LAB.id, query, report, &site, &copied)),
             ]) }
         </div>
     }

@@ -3,7 +3,7 @@
 use faultline_model::statements::{self, BadLine, LogKind, STORAGE_VERSION, Script, Substitutes, parse_script};
 
 use super::words;
-use crate::labs::kit::setting::{Choice, Config, Control, Count, Seed, Setting, Value, keeps_trace, place, row};
+use crate::kit::setting::{Choice, Config, Control, Count, Seed, Setting, Value, keeps_trace, place, row};
 use crate::link::shortened;
 use crate::values::{Choices, ours};
 
@@ -72,7 +72,7 @@ impl LogConfig {
 }
 
 impl Config for LogConfig {
-    const LAB: &'static str = super::ID;
+    const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         row("followers", words::FOLLOWERS_LABEL, &Count { place: place!(followers), min: 1, max: |_| FOLLOWERS_MAX }),
         row("log", words::WRITTEN_LABEL, &Choice { place: place!(written), choices: LOGS, name: words::written }),
@@ -112,7 +112,7 @@ impl Value<LogConfig> for Statements {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::session::testing;
+    use crate::kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

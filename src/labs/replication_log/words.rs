@@ -5,9 +5,6 @@ use faultline_model::statements::{Cause, Cell as Value, Difference, LogLine, Out
 
 use super::settings::{LogConfig, Written};
 
-pub const TITLE: &str = "Replication log";
-pub const QUESTION: &str = "Followers replay the leader’s log. Do they end up with its data?";
-
 pub const SETTINGS: &str = "Script and log";
 pub const STAGE: &str = "The log and the tables";
 pub const TWIN: &str = "The log and the tables in full";

@@ -12,10 +12,10 @@ use super::settings::SavedConfig;
 use super::{fingerprint, words};
 use crate::content::Inline;
 use crate::experiment::words as labels;
-use crate::labs::kit::drawers::{self as kit, CHALLENGES_DRAWER, Open, PREDICTIONS_DRAWER, drawer, predictions};
-use crate::labs::kit::fields::{fields, session_tools};
-use crate::labs::kit::session::Session;
-use crate::labs::kit::setting::Config;
+use crate::kit::drawers::{self as kit, CHALLENGES_DRAWER, Open, PREDICTIONS_DRAWER, drawer, predictions};
+use crate::kit::fields::{fields, session_tools};
+use crate::kit::session::Session;
+use crate::kit::setting::Config;
 use crate::promise::signed;
 use crate::site::Site;
 use crate::ui::challenges::{CHALLENGES, challenges};
@@ -54,9 +54,9 @@ pub struct Below {
 pub fn drawers(of: &Below) -> Html {
     let Below { session, cuts, open, .. } = of;
     let config = &session.config;
-    let marked = challenges(super::ID, |name, value| condition(name, value, config, cuts));
+    let marked = challenges(super::LAB.id, |name, value| condition(name, value, config, cuts));
     let all = vec![
-        drawer(PREDICTIONS_DRAWER, PREDICT_FIRST, predictions(super::ID, &of.waiting)),
+        drawer(PREDICTIONS_DRAWER, PREDICT_FIRST, predictions(super::LAB.id, &of.waiting)),
         drawer("drawer-program", words::STEPS, program(session)),
         drawer(CHALLENGES_DRAWER, CHALLENGES, marked),
         drawer(DISKS_DRAWER, words::DISKS, disks(of, &config.plan())),
@@ -159,5 +159,5 @@ fn take_along(of: &Below) -> Html {
         let (config, cuts) = (config.clone(), cuts.clone());
         move || SavedConfig { trace: Some(signed(&fingerprint(&config.plan(), &cuts))), ..config.clone() }.to_query()
     };
-    take(super::ID, query, move || words::report(&config, &cuts), &of.site, &of.said)
+    take(super::LAB.id, query, move || words::report(&config, &cuts), &of.site, &of.said)
 }

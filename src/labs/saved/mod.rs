@@ -19,17 +19,18 @@ use faultline_model::prng::{Fnv1a, short_name};
 use faultline_model::storage::power_cut::{self, Cut, Plan};
 use yew::{Html, html};
 
-use super::{Exhibit, Lab, Report, Shown};
-use crate::labs::kit::later::later;
-use crate::labs::kit::setting::{Config, lockable, n_lockable};
+use super::{Exhibit, Report, Shown};
+use crate::content::{self, Lab};
+use crate::kit::later::later;
+use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
 use settings::SavedConfig;
 
-const ID: &str = "saved";
+const LAB: Lab = content::rows::SAVED;
 
-/// The lab's row.
+/// The lab's code.
 pub const EXHIBIT: Exhibit = Exhibit {
-    lab: Lab { id: ID, title: words::TITLE, question: words::QUESTION },
+    lab: LAB,
     keys: &lockable::<_, { n_lockable(SavedConfig::SETTINGS) }>(SavedConfig::SETTINGS),
     parts: PARTS,
     view: || html! { <view::SavedLab /> },

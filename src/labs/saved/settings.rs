@@ -5,7 +5,7 @@ use faultline_model::tick::Tick;
 
 use super::order::Order;
 use super::words;
-use crate::labs::kit::setting::{
+use crate::kit::setting::{
     Choice, Config, Control, Count, Setting, Span, Switch, Text, Whole, keeps_trace, place, row,
 };
 use crate::values::Choices;
@@ -68,7 +68,7 @@ impl SavedConfig {
 }
 
 impl Config for SavedConfig {
-    const LAB: &'static str = super::ID;
+    const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         row(
             "order",
@@ -112,7 +112,7 @@ impl Config for SavedConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::session::testing;
+    use crate::kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

@@ -9,9 +9,6 @@ use super::picture::found_without_cut;
 use super::settings::SavedConfig;
 use crate::ui::number::{fixed, grouped};
 
-pub const TITLE: &str = "Saved, and still there";
-pub const QUESTION: &str = "The power fails. Is everything there that was called saved?";
-
 pub const STAGE: &str = "What a power cut leaves";
 pub const CONTROLS: &str = "Story and promises";
 pub const STEPS: &str = "The steps";

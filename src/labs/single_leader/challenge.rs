@@ -113,11 +113,11 @@ fn us(text: &str) -> Option<u64> {
 mod tests {
     use super::*;
     use crate::content::challenges_of;
-    use crate::labs::kit::setting::Config;
+    use crate::kit::setting::Config;
 
     /// The conditions of a challenge that its start does not meet with other settings.
     fn open(id: &str, settings: &[(&str, &str)]) -> Vec<String> {
-        let challenge = challenges_of(super::super::ID).iter().find(|it| it.id == id).expect(id);
+        let challenge = challenges_of(super::super::LAB.id).iter().find(|it| it.id == id).expect(id);
         let is_kept = |part: &&str| !settings.iter().any(|(key, _)| part.starts_with(&format!("{key}=")));
         let kept: Vec<&str> = challenge.start.split('&').filter(is_kept).collect();
         let settings: String = settings.iter().map(|(key, value)| format!("&{key}={value}")).collect();

@@ -200,7 +200,7 @@ mod tests {
 
     #[test]
     fn a_write_takes_what_the_closed_form_says() {
-        use crate::labs::kit::setting::Config;
+        use crate::kit::setting::Config;
         for (query, us) in [("", 2_000), ("acks=1", 6_000), ("acks=2&lat=7ms", 16_000), ("service=5ms", 7_000)] {
             let query = format!("{query}&failover=off&do=0 write c0 r0 x=1");
             let config = LeaderConfig::from_query(&query).0;

@@ -8,12 +8,12 @@ use faultline_model::tick::Tick;
 use faultline_model::world::{Routing, Setup};
 
 use super::words;
+use crate::experiment::live;
 use crate::experiment::script::{self, Script, Scripted};
-use crate::labs::kit::setting::{
+use crate::kit::setting::{
     Choice, Config, Count, FIELD, OFF_ON, Percent, Place, Setting, Span, Text, keeps_trace, place, row,
 };
 use crate::link::{self, Fields};
-use crate::living;
 use crate::values::{Choices, millionths, n_clients, parse_latency, parse_span, steps_pair};
 
 /// The most followers.
@@ -160,9 +160,9 @@ impl Scripted for LeaderConfig {
 }
 
 impl Config for LeaderConfig {
-    const LAB: &'static str = super::ID;
+    const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        living::live(),
+        live::until(),
         row("followers", words::FOLLOWERS_LABEL, &Count { place: FOLLOWERS, min: 1, max: |_| FOLLOWERS_MAX }),
         row("acks", words::ACKS_LABEL, &Count { place: place!(acks), min: 0, max: |of| of.followers }),
         row(
@@ -209,7 +209,7 @@ impl Config for LeaderConfig {
         script::seed(),
         script::steps(),
         script::at(),
-        living::changes(),
+        live::changes(),
     ];
 
     keeps_trace!(script.trace);
@@ -246,7 +246,7 @@ fn show_standby(startup: &Tick) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::session::testing;
+    use crate::kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

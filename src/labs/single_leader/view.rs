@@ -11,8 +11,8 @@ use crate::experiment::kinds::SINGLE_LEADER;
 use crate::experiment::scene::{Scene, System, Visit, use_run, use_scene};
 use crate::experiment::script::Scripted;
 use crate::experiment::stage::held_lines;
-use crate::labs::kit::later::{later, use_later};
-use crate::labs::kit::session::Session;
+use crate::kit::later::{later, use_later};
+use crate::kit::session::Session;
 use crate::living;
 use crate::ui::cluster::{Cluster, still_cluster};
 use crate::ui::cluster_layout::Size;
@@ -71,7 +71,12 @@ fn chosen(scene: &Shown) -> Html {
 fn system(config: LeaderConfig) -> System {
     let experiment = run::unjudged(&config);
     let (protocol, setup) = (config.protocol(), config.setup());
-    System::with(words::TITLE, experiment, SINGLE_LEADER, std::rc::Rc::new(move |at| held_at(&protocol, &setup, at)))
+    System::with(
+        super::LAB.title,
+        experiment,
+        SINGLE_LEADER,
+        std::rc::Rc::new(move |at| held_at(&protocol, &setup, at)),
+    )
 }
 
 /// The picture of a scenario, to look at.
@@ -88,7 +93,7 @@ pub fn picture(config: &LeaderConfig, size: Size) -> Html {
         size,
         wrong: &experiment.wrong(),
         sites: None,
-        label: words::TITLE,
+        label: super::LAB.title,
     };
     still_cluster(&picture, at)
 }

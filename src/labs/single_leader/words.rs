@@ -12,9 +12,6 @@ use crate::experiment::account::Latencies;
 use crate::experiment::{Experiment, words};
 use crate::ui::words::called;
 
-pub const TITLE: &str = "Single leader";
-pub const QUESTION: &str = "The leader crashes. Is what it confirmed still there?";
-
 pub const STAGE: &str = "The cluster";
 pub const WRITE: &str = "Write x";
 pub const READ: &str = "Read x";

@@ -9,10 +9,10 @@ use super::challenge::condition;
 use super::cures::{CURES, Trials, crowds};
 use super::settings::StormConfig;
 use super::words;
-use crate::labs::kit::drawers::{CHALLENGES_DRAWER, drawer};
-use crate::labs::kit::fields::fields;
-use crate::labs::kit::film_page::{self, LOG, RESULTS, SETTINGS};
-use crate::labs::kit::session::Session;
+use crate::kit::drawers::{CHALLENGES_DRAWER, drawer};
+use crate::kit::fields::fields;
+use crate::kit::film_page::{self, LOG, RESULTS, SETTINGS};
+use crate::kit::session::Session;
 use crate::ui::challenges::{CHALLENGES, challenges};
 use crate::ui::panel::{button, hint, once_running, panel};
 use crate::ui::table::{Row, head, row, table};
@@ -59,7 +59,7 @@ pub fn drawers(of: &Below) -> Html {
 }
 
 fn marked(Below { run, .. }: &Below) -> Html {
-    challenges(super::ID, |name, value| condition(name, value, &run.settings, &run.outcome))
+    challenges(super::LAB.id, |name, value| condition(name, value, &run.settings, &run.outcome))
 }
 
 fn results(Below { run, .. }: &Below) -> Html {

@@ -4,8 +4,8 @@ use faultline_model::requests::{Breaker, Order, Pause, Settings, Trouble};
 use faultline_model::tick::Tick;
 
 use super::words;
-use crate::labs::kit::numbers::{Number, Numbers, Piece, TIMEOUTS_MS, WORKS_MS, of_ms, to_ms};
-use crate::labs::kit::setting::{
+use crate::kit::numbers::{Number, Numbers, Piece, TIMEOUTS_MS, WORKS_MS, of_ms, to_ms};
+use crate::kit::setting::{
     Choice, Config, Control, Count, FIELD, Place, Seed, Setting, Switch, Text, Value, Whole, keeps_trace, place, row,
 };
 use crate::values::{Choices, parse_span};
@@ -159,7 +159,7 @@ const NUMBERS: Numbers<StormConfig> = Numbers {
 };
 
 impl Config for StormConfig {
-    const LAB: &'static str = super::ID;
+    const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         row("load", words::LOAD, &Whole { place: place!(run.asked_per_s), min: 1, max: PER_S_MAX, stops: LOADS }),
         row("random", words::RANDOM, &Switch { place: place!(run.is_random), is_inverted: false }),
@@ -248,7 +248,7 @@ impl Value<StormConfig> for Seconds {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::session::testing;
+    use crate::kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

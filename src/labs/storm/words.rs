@@ -9,12 +9,9 @@ use faultline_model::tick::Tick;
 
 use super::cures::Tally;
 use super::picture::Server;
-use crate::labs::kit::numbers::{Follows, headroom};
+use crate::kit::numbers::{Follows, headroom};
 use crate::ui::number::{fixed, grouped};
 use crate::ui::verdicts::{Standing, VerdictLine};
-
-pub const TITLE: &str = "Retry storms";
-pub const QUESTION: &str = "The outage is over. Why is the service still down, and what brings it back?";
 
 pub const LOAD: &str = "People who ask, each second";
 pub const RANDOM: &str = "They come at random times";

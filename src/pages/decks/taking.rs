@@ -94,7 +94,7 @@ async fn read(source: &Source, reading: Reading) -> Result<Read, Unread> {
     }
     let readers = files::readers().await?;
     let bytes = files::bytes_of(&(readers.sheets)(source.blob.clone()).await).await?;
-    (readers.deck)(&source.file, &bytes, reading)
+    own_decks::read(&source.file, &(readers.text)(&bytes, reading)?, reading)
 }
 
 /// Takes a deck in, if it has a card.

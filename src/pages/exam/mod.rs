@@ -19,7 +19,7 @@ use self::keeper::{SittingHandle, use_sitting};
 use self::start::Start;
 use crate::browser;
 use crate::content::Pack;
-use crate::embed::frame;
+use crate::embed;
 use crate::exam::{Blueprint, Paper, Report, Said};
 use crate::loading::use_loading;
 use crate::own_decks::{Status, use_deck_keeper};
@@ -137,6 +137,6 @@ fn tell(report: &Report) {
         ];
         let texts = texts.map(|(name, text)| (name, text.map_or(JsValue::NULL, JsValue::from)));
         let values: Vec<(&str, JsValue)> = texts.into_iter().chain([("correct", mark.is_right.into())]).collect();
-        frame::tell("answer", &values);
+        embed::tell("answer", &values);
     }
 }

@@ -2,9 +2,8 @@
 
 use super::words::{is_telling, n_slips, stem, stems_of, words_of};
 use crate::content::{self, Line, Term, plain};
-use crate::labs;
-use crate::pages::{cards, glossary};
-use crate::route::Route;
+use crate::pages::cards;
+use crate::route::{Route, term_query};
 
 /// One thing that can be found.
 pub struct Entry {
@@ -200,13 +199,13 @@ fn entries() -> Vec<Entry> {
     };
     let topics = content::TOPICS.iter().filter(|topic| topic.is_open);
     let topics = topics.map(|topic| entry("Topic", topic.title, content::outline(topic).summary, Route::Topic(topic)));
-    let labs = labs::LABS.iter().map(|lab| Entry {
+    let labs = content::LABS.iter().map(|lab| Entry {
         finds: leads_to(lab.id).to_owned(),
         ..entry(LAB, lab.title, lab.question, Route::Lab(lab))
     });
     let terms = terms.iter().map(|term| Entry {
         finds: format!("{} {}", term.also.join(" "), term.finds.join(" ")),
-        query: glossary::term_query(&term.id),
+        query: term_query(&term.id),
         ..entry(
             "Term",
             &term.title,

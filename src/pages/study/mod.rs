@@ -15,7 +15,7 @@ use self::first::{First, is_first_visit};
 use super::due::schedule;
 use crate::browser;
 use crate::content::{self, Pack, Topic};
-use crate::embed::frame;
+use crate::embed;
 use crate::link::{self, Fields, Note};
 use crate::loading::{Loading, use_loading};
 use crate::own_decks::{self, use_deck_keeper};
@@ -99,7 +99,7 @@ pub fn Study() -> Html {
     };
     let now = desk.turn.as_ref().map(|turn| turn.now);
     // A link to a topic asks for its cards, and so does whoever shows the page in a frame.
-    let is_first = is_first_visit(&desk.handle.progress, now) && topic.is_none() && !frame::is_on();
+    let is_first = is_first_visit(&desk.handle.progress, now) && topic.is_none() && !embed::is_on();
     let work = || {
         html! {
             <>

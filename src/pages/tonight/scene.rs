@@ -4,12 +4,12 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use crate::content::{Asked, Card, Kind};
-use crate::figure::playing::use_time;
-use crate::labs::kit::later::use_drawn;
+use crate::kit::later::use_drawn;
 use crate::labs::{self, Shown};
 use crate::link;
 use crate::loading;
 use crate::ui::narrow::Room;
+use crate::ui::play::time::use_time;
 
 /// How far the reader is with the run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

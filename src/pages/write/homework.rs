@@ -9,12 +9,12 @@ use yew::prelude::*;
 use super::draft::{Draft, QUESTION_MAX, Task};
 use super::words;
 use crate::browser;
-use crate::embed::snippet::texts::{escaped, script};
 use crate::link::{Fields, QUERY_MAX};
 use crate::pages::packages::STANDARDS;
 use crate::pages::topic_boxes::checkbox;
 use crate::route::Route;
 use crate::site::{Link, Site, use_site};
+use crate::snippet::texts::{escaped, script};
 use crate::ui::panel::{button, changing, hint, paragraph, select};
 
 /// What a frame leaves out, so that students think for themselves.

@@ -14,7 +14,7 @@
 use faultline_script::ladder::LADDER;
 
 use super::draft::Task;
-use crate::embed::frame;
+use crate::embed;
 use crate::store::text::{Browser, Storage};
 
 const KEY: &str = "faultline.write.";
@@ -36,7 +36,7 @@ pub struct Kept {
 impl Kept {
     /// What this browser remembers; nothing while a page is rendered natively, and in a frame that may keep nothing.
     pub fn of(task: &Task) -> Kept {
-        if cfg!(target_arch = "wasm32") && !frame::keeps_nothing() {
+        if cfg!(target_arch = "wasm32") && !embed::keeps_nothing() {
             Kept::read(&Browser, &task.id())
         } else {
             Kept::default()
@@ -45,7 +45,7 @@ impl Kept {
 
     /// Has this browser remember it. Where it cannot, the link of the page still holds the program.
     pub fn keep(&self, task: &Task) {
-        if !frame::keeps_nothing() {
+        if !embed::keeps_nothing() {
             self.write(&Browser, &task.id());
         }
     }

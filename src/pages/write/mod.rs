@@ -46,7 +46,7 @@ use self::kept::{Kept, standings};
 use self::servers::Servers;
 use self::stage::{Shown, Stage};
 use crate::browser;
-use crate::embed::frame;
+use crate::embed;
 use crate::link::Note;
 use crate::loading::{self, WRITING_LOOKS};
 use crate::route::Route;
@@ -245,7 +245,7 @@ pub fn WritePage() -> Html {
     let stopped = transcript.trouble.as_ref().filter(|(line, _)| *line > 0);
     let fault = (*answers.fault).clone().or(stopped.map(|(line, text)| Fault::new(*line, text.clone())));
     // A frame shows what its author has chosen, and nothing for authors.
-    let is_alone = frame::is_on();
+    let is_alone = embed::is_on();
     html! {
         <div class="page write simulated">
             <div class="head-of-task">
@@ -353,7 +353,7 @@ fn use_solved(is_solved: bool, task: &Task, kept: &UseStateHandle<Kept>, ladder:
         kept.set(next);
         ladder.set(standings());
         let goal = JsValue::from_str(task.challenge.name);
-        frame::tell("goal", &[("goal", goal), ("reached", JsValue::TRUE)]);
+        embed::tell("goal", &[("goal", goal), ("reached", JsValue::TRUE)]);
     });
 }
 

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::draft::{Draft, Task};
 use super::kept::Kept;
 use super::{Hunting, words};
-use crate::embed::frame;
+use crate::embed;
 use crate::route::Route;
 use crate::site::Link;
 use crate::ui::panel::{button, changing, nothing, paragraph};
@@ -116,7 +116,7 @@ fn solved(task: &Task) -> Html {
     }
     let next = LADDER.iter().skip_while(|other| other.name != task.challenge.name).nth(1);
     // A frame is about one challenge.
-    let next = next.filter(|_| !frame::is_on());
+    let next = next.filter(|_| !embed::is_on());
     html! {
         <div class="solved">
             { paragraph(task.challenge.lesson) }

@@ -8,6 +8,7 @@
 
 mod clock;
 mod speed;
+pub mod time;
 
 use std::rc::Rc;
 

@@ -7,7 +7,7 @@ use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::embed::frame;
+use crate::embed;
 use crate::ui::panel::once_running;
 use crate::ui::predictions::Predictions;
 
@@ -22,7 +22,7 @@ pub const CHALLENGES_DRAWER: &str = "drawer-challenges";
 /// What is open: nothing, but for a frame that asks one question.
 #[hook]
 pub fn use_open() -> Open {
-    use_state(|| frame::preset().map(|_| PREDICTIONS_DRAWER))
+    use_state(|| embed::preset().map(|_| PREDICTIONS_DRAWER))
 }
 
 /// What opens a drawer from elsewhere on the page, and leads there: the button that was pressed may be gone by then.

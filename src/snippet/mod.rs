@@ -10,8 +10,8 @@
 pub mod places;
 pub mod texts;
 
-use crate::content::{self, Challenge, Topic};
-use crate::labs::{self, Knob, Lab};
+use crate::content::{self, Challenge, Lab, Topic};
+use crate::labs::{self, Knob};
 use crate::link::{self, Fields, Note};
 use crate::route::Route;
 use crate::values::{Choices, choice_word, take_choice};
@@ -91,7 +91,7 @@ pub struct Embedding {
 
 impl Default for Embedding {
     fn default() -> Self {
-        Self::of_lab(labs::by_id(LAB_DEFAULT).unwrap_or(&labs::LABS[0]))
+        Self::of_lab(content::lab(LAB_DEFAULT).unwrap_or(&content::LABS[0]))
     }
 }
 
@@ -143,7 +143,7 @@ impl Embedding {
     pub fn from_query(query: &str) -> (Embedding, Vec<Note>) {
         let mut fields = Fields::parse(query);
         let card = fields.take_known("card", card, |name| format!("there is no card `{name}`; a lab is shown instead"));
-        let lab = fields.take_known("lab", labs::by_id, |name| format!("there is no lab `{name}`"));
+        let lab = fields.take_known("lab", content::lab, |name| format!("there is no lab `{name}`"));
         let mut embedding = match card {
             Some((topic, id)) => Self::of_card(topic, id),
             None => lab.map_or_else(Self::default, Self::of_lab),
@@ -282,7 +282,7 @@ impl Embedding {
         let parts: Vec<&str> = path.split('/').filter(|part| !part.is_empty() && *part != "index.html").collect();
         let mut fields = Fields::parse(query);
         let mut embedding = match parts[..] {
-            [.., "labs", id] => labs::by_id(id).map(Self::of_lab),
+            [.., "labs", id] => content::lab(id).map(Self::of_lab),
             [.., "cards", _] => {
                 fields.take_text("card").and_then(|id| card(&id)).map(|(topic, id)| Self::of_card(topic, id))
             }
@@ -430,9 +430,9 @@ mod tests {
 
     #[test]
     fn a_challenge_is_a_goal_from_where_it_starts() {
-        let challenges = || labs::LABS.iter().flat_map(|lab| content::challenges_of(lab.id));
+        let challenges = || content::LABS.iter().flat_map(|lab| content::challenges_of(lab.id));
         for challenge in challenges() {
-            let mut embedding = Embedding::of_lab(labs::by_id(challenge.lab).expect("a lab"));
+            let mut embedding = Embedding::of_lab(content::lab(challenge.lab).expect("a lab"));
             embedding.aim_at(challenge);
             assert_eq!(embedding.page_query(), link::from_readable(challenge.start), "{}", challenge.id);
             let is_condition = |text: &str| text.split(':').filter(|part| !part.is_empty()).count() == 2;
@@ -443,7 +443,7 @@ mod tests {
 
     #[test]
     fn no_lab_has_a_part_called_like_one_of_every_lab() {
-        for lab in labs::LABS {
+        for lab in content::LABS {
             let parts = Embedding::of_lab(lab).parts();
             for (name, label) in &parts {
                 let n = parts.iter().filter(|other| other.0 == *name || other.1 == *label).count();
@@ -454,7 +454,7 @@ mod tests {
 
     #[test]
     fn no_lab_has_a_setting_with_a_name_that_means_something_else_here() {
-        for lab in labs::LABS {
+        for lab in content::LABS {
             for key in lab_keys(lab.id) {
                 assert!(!KEYS.contains(&key) && !FRAME_KEYS.contains(&key), "{}: {key}", lab.id);
             }

@@ -5,12 +5,12 @@
 //! set=453.9ms r=2;520ms w=3         R is 2 from then on, and W is 3
 //! ```
 
+use faultline_model::step::{Action, Step};
 use faultline_model::tick::Tick;
 
-use crate::experiment::script::Scripted;
-use crate::labs::kit::setting::{Control, Setting, Value, row};
+use super::script::Scripted;
+use crate::kit::setting::{Control, Setting, Value, row};
 use crate::link::shortened;
-use crate::living::begin;
 use crate::values::parse_span;
 
 /// The latest time of a living run, which is that of its last possible step.
@@ -37,7 +37,7 @@ pub struct Change {
 }
 
 /// The first row of a lab whose run can go on.
-pub const fn live<C: Scripted>() -> Setting<C> {
+pub const fn until<C: Scripted>() -> Setting<C> {
     row("live", "", &Until)
 }
 
@@ -137,4 +137,19 @@ fn apply<C: Scripted>(config: &mut C, change: &Change) {
         // One that the rest does not allow changes nothing.
         let _ = setting.value.read(config, &change.value);
     }
+}
+
+/// The living run that a lab begins with.
+pub fn begin<C: Scripted>() -> C {
+    C::from_query(&crate::link::from_readable(C::LIVING)).0
+}
+
+/// The same after a first deed.
+pub fn begin_with<C: Scripted>(action: Action) -> C {
+    let mut config: C = begin();
+    let script = config.script_mut();
+    let at = script.live.until.unwrap_or_default() + Tick(100);
+    script.steps.push(Step::once(at, action));
+    script.live.until = Some(at);
+    config
 }

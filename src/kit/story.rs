@@ -17,7 +17,7 @@ use super::session::{Session, from_start};
 use super::setting::Config;
 use crate::browser;
 use crate::content::{self, Step};
-use crate::embed::frame;
+use crate::embed;
 use crate::link;
 use crate::site::{Site, use_site};
 use crate::ui::choices::shuffled;
@@ -86,7 +86,7 @@ pub fn use_story<C: Config>(session: &Session<C>) -> Story<C> {
     let asked = content::presets_of(C::LAB).iter().find(|preset| Some(preset.id) == session.shown.as_deref());
     // A frame shows what its host asks for.
     let is_told =
-        *use_memo(site.n_moves, |_| !frame::is_on() || frame::tells_story() && site.location.query.is_empty());
+        *use_memo(site.n_moves, |_| !embed::is_on() || embed::tells_story() && site.location.query.is_empty());
     let steps = use_memo((asked.map(|preset| preset.id), is_told), |_| {
         let story = || content::story(C::LAB).filter(|_| is_told).unwrap_or_default();
         let told = asked.map_or_else(story, content::asked);

@@ -6,6 +6,7 @@
 //! worked out, the story is there before it ([`unfinished`]). The kit knows no lab.
 
 pub mod drawers;
+pub mod exhibit;
 pub mod fields;
 pub mod film_page;
 pub mod hall;

@@ -14,8 +14,8 @@
 use faultline_model::decimal::Decimal;
 use faultline_model::tick::Tick;
 
+use super::exhibit::Knob;
 use super::numbers::Numbers;
-use crate::labs::Knob;
 use crate::link::{self, Fields, Note};
 use crate::promise::signed;
 use crate::ui::present;
@@ -218,7 +218,7 @@ pub struct Place<C, T> {
 /// The place of a field, in the table of the configuration's own settings: `place!(network.loss)`.
 macro_rules! place {
     ($($field:tt)+) => {
-        $crate::labs::kit::setting::Place {
+        $crate::kit::setting::Place {
             get: |of: &Self| Clone::clone(&of.$($field)+),
             set: |of: &mut Self, value| of.$($field)+ = value,
         }

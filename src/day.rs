@@ -5,14 +5,11 @@
 
 use std::fmt;
 
-use crate::store::Review;
-
 const MINUTE_MS: i64 = 60_000;
-const DAY_MS: i64 = 24 * 60 * MINUTE_MS;
+/// A day in milliseconds.
+pub const DAY_MS: i64 = 24 * 60 * MINUTE_MS;
 /// When a day starts, so that studying past midnight belongs to the evening.
 const START_MS: i64 = 4 * 60 * MINUTE_MS;
-/// How far a review may lie ahead of the clock before it is taken for one by a clock that was wrong.
-const AHEAD_MS_MAX: u64 = DAY_MS as u64;
 /// The browser's last moment; what is above was not measured.
 const AT_MAX: u64 = 8_640_000_000_000_000;
 
@@ -50,17 +47,6 @@ impl Moment {
     #[must_use]
     pub fn tomorrow(self) -> Moment {
         Moment { at: self.at.saturating_add(DAY_MS as u64), ..self }
-    }
-
-    /// The day of a review. Where it does not say how far ahead the clock was, the present one has to do.
-    pub fn day_of(self, review: &Review) -> Day {
-        Moment { at: review.at, zone_min: review.zone_min.unwrap_or(self.zone_min) }.day()
-    }
-
-    /// Whether a review lies so far ahead that the clock must have been wrong, then or now. It counts when its time
-    /// comes: until then the card is asked as if it had not been, which costs one more answer, not the card.
-    pub fn is_before(self, review: &Review) -> bool {
-        review.at > self.at.saturating_add(AHEAD_MS_MAX)
     }
 }
 

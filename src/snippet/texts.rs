@@ -4,7 +4,7 @@
 //! an empty line, which would end a block of HTML within Markdown.
 
 use super::{Embedding, Framed};
-use crate::labs::Lab;
+use crate::content::Lab;
 
 /// The embedding as an element of our script's: it grows with its content, and is a link until then and without
 /// scripts.

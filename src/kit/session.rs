@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use super::setting::Config;
 use crate::content;
-use crate::embed::frame;
+use crate::embed;
 use crate::link::{self, Note};
 use crate::site::use_site;
 use crate::ui::present;
@@ -53,10 +53,10 @@ impl<C: Config> History<C> {
     /// An address that says nothing opens the lab's story. A frame whose host has fixed or asked for something has no
     /// story: there the run stands at its beginning.
     fn open(query: &str) -> Self {
-        let story = content::story(C::LAB).and_then(<[_]>::first).filter(|_| query.is_empty() && frame::tells_story());
+        let story = content::story(C::LAB).and_then(<[_]>::first).filter(|_| query.is_empty() && embed::tells_story());
         let (present, notes) = match story {
             Some(step) => C::from_query(&link::from_readable(step.scenario)),
-            None if query.is_empty() && frame::is_on() => (from_start(C::default()), Vec::new()),
+            None if query.is_empty() && embed::is_on() => (from_start(C::default()), Vec::new()),
             None => C::from_query(query),
         };
         History { past: Vec::new(), present, future: Vec::new(), notes, is_by_hand: false }
@@ -137,10 +137,10 @@ impl<C: Config> History<C> {
     /// What a host has locked stays as it was, whatever an edit gives; one that cannot be without is not made.
     fn with_locks(before: &Rc<Self>, next: Rc<Self>) -> Rc<Self> {
         // Nearly every page has none, and an edit may be a step of a slider.
-        if !frame::has_locks() {
+        if !embed::has_locks() {
             return next;
         }
-        let Some(held) = frame::held(&next.present.to_query(), &before.present.to_query()) else { return next };
+        let Some(held) = embed::held(&next.present.to_query(), &before.present.to_query()) else { return next };
         let (present, notes) = C::from_query(&held);
         if notes.is_empty() { Rc::new(History { present, ..(*next).clone() }) } else { before.clone() }
     }
@@ -324,7 +324,7 @@ pub mod testing {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs::kit::setting::{Setting, Whole, place, row};
+    use crate::kit::setting::{Setting, Whole, place, row};
 
     #[derive(Debug, Clone, Default, PartialEq)]
     struct Number(u32, Option<String>);

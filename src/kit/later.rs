@@ -42,17 +42,17 @@ pub struct Later<T: 'static> {
 macro_rules! later {
     ($visible:vis static $later:ident: $shown:ty = $part:ident::$name:ident($view:path);) => {
         #[cfg(not(feature = "split"))]
-        $visible static $later: $crate::labs::kit::later::Later<$shown> =
-            $crate::labs::kit::later::Later { view: $view };
+        $visible static $later: $crate::kit::later::Later<$shown> =
+            $crate::kit::later::Later { view: $view };
 
         #[cfg(feature = "split")]
         #[wasm_split_helpers::wasm_split($part, fallible)]
-        fn $name() -> Result<$crate::labs::kit::later::View<$shown>, wasm_split_helpers::SplitLoaderError> {
+        fn $name() -> Result<$crate::kit::later::View<$shown>, wasm_split_helpers::SplitLoaderError> {
             Ok($view)
         }
 
         #[cfg(feature = "split")]
-        $visible static $later: $crate::labs::kit::later::Later<$shown> = $crate::labs::kit::later::Later {
+        $visible static $later: $crate::kit::later::Later<$shown> = $crate::kit::later::Later {
             here: std::sync::OnceLock::new(),
             fetch: || {
                 Box::pin(async {

@@ -1,0 +1,80 @@
+//! The text of a lesson as HTML: headings, paragraphs, tables, and figures that run.
+
+use yew::prelude::*;
+
+use super::lesson_figure::LessonFigure;
+use crate::content::{Block, Inline, plain};
+use crate::ui::rich_text::rich_text;
+use crate::ui::table::{Row, table};
+
+/// A concept text.
+pub fn blocks(blocks: &'static [Block]) -> Html {
+    let mut n_figures = 0;
+    let block = |shown: &'static Block| {
+        n_figures += usize::from(matches!(shown, Block::Figure(_)));
+        block(shown, n_figures)
+    };
+    html! { <>{ for blocks.iter().map(block) }</> }
+}
+
+/// A block; a figure has this number.
+fn block(block: &'static Block, nth: usize) -> Html {
+    match block {
+        Block::Heading { level: 2, id, text, .. } => html! { <h2 id={id.clone()}>{ rich_text(text) }</h2> },
+        Block::Heading { id, text, .. } => html! { <h3 id={id.clone()}>{ rich_text(text) }</h3> },
+        Block::Paragraph(text) => html! { <p>{ rich_text(text) }</p> },
+        Block::Quote(text) => html! { <blockquote><p>{ rich_text(text) }</p></blockquote> },
+        Block::Code(code) => html! { <pre translate="no"><code>{ code }</code></pre> },
+        Block::Note(text) => html! { <div class="note" role="note">{ rich_text(text) }</div> },
+        Block::Say(text) => html! {
+            <div class="define" role="note"><p class="title">{ "In an interview, say:" }</p><p>{ rich_text(text) }</p></div>
+        },
+        Block::Figure(figure) => html! { <LessonFigure {figure} {nth} /> },
+        Block::List { is_ordered: true, items } => html! { <ol>{ for items.iter().map(|item| list_item(item)) }</ol> },
+        Block::List { items, .. } => html! { <ul>{ for items.iter().map(|item| list_item(item)) }</ul> },
+        Block::Table { head, rows } => {
+            let names: Vec<String> = head.iter().map(|cell| plain(cell)).collect();
+            let columns: Vec<Html> = head.iter().map(|part| cell(part)).collect();
+            let named: &[String] = if is_wordy(rows) { &names } else { &[] };
+            table(names.join(", "), &columns, rows.iter().map(|row| table_row(row, named)).collect())
+        }
+    }
+}
+
+fn list_item(item: &[Inline]) -> Html {
+    html! { <li>{ rich_text(item) }</li> }
+}
+
+/// A cell. A few characters, such as `3, 2, 2`, stay on one line.
+fn cell(text: &[Inline]) -> Html {
+    match is_short(text) {
+        false => rich_text(text),
+        true => html! { <span class="short">{ rich_text(text) }</span> },
+    }
+}
+
+fn is_short(text: &[Inline]) -> bool {
+    const SHORT_MAX: usize = 12;
+    let has_link = text.iter().any(|part| matches!(part, Inline::Link(..)));
+    !has_link && plain(text).chars().count() <= SHORT_MAX
+}
+
+/// Whether a phone has no room for the columns side by side: there are several, and sentences in them.
+fn is_wordy(rows: &[Vec<Vec<Inline>>]) -> bool {
+    const COLUMNS_MIN: usize = 3;
+    rows.iter().any(|row| row.len() >= COLUMNS_MIN && row[1..].iter().any(|text| !is_short(text)))
+}
+
+/// A row. Where the cells stand below each other on a phone, each says the name of its column.
+fn table_row(row: &[Vec<Inline>], columns: &[String]) -> Row {
+    let named = |(at, text): (usize, &Vec<Inline>)| match columns.get(at) {
+        Some(column) => {
+            let colon = if column.ends_with(['?', '…']) { "" } else { ":" };
+            html! { <span class="named" data-column={format!("{column}{colon}")}>{ cell(text) }</span> }
+        }
+        None => cell(text),
+    };
+    let mut cells = row.iter().enumerate();
+    let name = cells.next().map(|(_, text)| cell(text)).unwrap_or_default();
+    Row { name, cells: cells.map(named).collect(), ..Row::default() }
+}

@@ -315,6 +315,12 @@ pub fn is_panel_in_sight(selector: &str) -> bool {
     area.bottom() > 0.0 && height.is_none_or(|height| area.top() < height)
 }
 
+/// Whether the first such element is in the page and has no room there.
+pub fn is_hidden(selector: &str) -> bool {
+    let found = document().and_then(|document| document.query_selector(selector).ok()?);
+    found.is_some_and(|found| found.get_bounding_client_rect().width() == 0.0)
+}
+
 /// Asks one of the page's own scripts for something that the program leaves to it: an event on the document.
 pub fn ask_script(name: &str, detail: &[(&str, &str)]) {
     dispatch(name, detail.iter().map(|(key, value)| (*key, JsValue::from_str(value))));

@@ -21,7 +21,6 @@ pub const LOG_AND_STEPS: &str = "Log and steps";
 pub const SETTINGS: &str = "Settings";
 /// What stands beside several pictures.
 pub const BESIDE: &str = "Story and controls";
-pub const SHARE: &str = "Share";
 pub const LOG: &str = "What happened";
 pub const HELD: &str = "What the servers hold";
 pub const STEPS: &str = "Steps";

@@ -1,20 +1,21 @@
-//! What every lab's page has: a visit with undo ([`session`]), settings as rows ([`setting`]) with their controls
-//! ([`fields`]), the story that the page opens with ([`story`]), the same before a lecture hall ([`hall`]), what it
-//! offers below the picture ([`drawers`]), and what is fetched once the picture stands ([`later`]). Labs that
-//! developers bring numbers to ask for them in the same way ([`numbers`]). Labs on queues also share their whole page
-//! ([`queue_page`]), as do labs whose run plays without a cluster ([`film_page`]). Where a run takes a moment to be
-//! worked out, the story is there before it ([`unfinished`]). The kit knows no lab.
+//! What every lab's page has. The kit knows no lab.
+//!
+//! - [`exhibit`]: what a lab gives to the rest of the playground
+//! - [`setting`], [`fields`], [`numbers`], [`session`]: settings as rows, their controls, and a visit with undo
+//! - [`frame`], [`drawers`], [`later`]: the page, what it offers below the picture, and how that is fetched
+//! - [`story`], [`hall`]: what the page opens with, and the same before a lecture hall
+//! - [`film_stage`], [`queue_stage`]: what several labs put into the frame alike
 
 pub mod drawers;
 pub mod exhibit;
 pub mod fields;
-pub mod film_page;
+pub mod film_stage;
+pub mod frame;
 pub mod hall;
 pub mod later;
 pub mod newest;
 pub mod numbers;
-pub mod queue_page;
+pub mod queue_stage;
 pub mod session;
 pub mod setting;
 pub mod story;
-pub mod unfinished;

@@ -220,6 +220,13 @@ impl<C: Config> Session<C> {
         self.marked.get().iter().any(|keys| keys.split(' ').any(|marked| marked == key))
     }
 
+    /// Names all that the controls of the settings show, wherever a playhead stands.
+    pub fn stamp(&self) -> String {
+        let mut config = from_start(self.config.clone());
+        config.forget_trace();
+        format!("{} {} {} {}", config.to_query(), self.can_undo, self.can_redo, self.marked.get().join(" "))
+    }
+
     /// Replaces the configuration; can be undone.
     pub fn edit(&self, next: C) {
         self.dispatch(Action::Edit(next));

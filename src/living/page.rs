@@ -26,7 +26,7 @@ use crate::ui::narrow::use_whole_room;
 use crate::ui::notice::link_notes;
 use crate::ui::panel::{changing, select, tool};
 use crate::ui::still::same;
-use crate::ui::take::{Said, TAKE, take, trace_note};
+use crate::ui::take::{Copied, TAKE, take, trace_note};
 use crate::ui::text_field::Given;
 
 const UNDO: &str = "Undo";
@@ -60,7 +60,7 @@ fn LivingLab<C: Living>(props: &Props<C>) -> Html {
     let clock = use_clock(script.live.until.unwrap_or_default(), script.at, C::WORDS.haste);
     let glance = use_reducer_eq(Glance::default);
     let turner = glance.dispatcher();
-    let said = use_state(Said::default);
+    let said = use_state(Copied::default);
     let (site, room) = (use_site(), use_whole_room());
     use_followed(script.live.until, &clock, &turner);
     use_arrival(session.can_undo);
@@ -237,7 +237,7 @@ fn share<C: Living>(
     clock: &Clock,
     played: &Played,
     site: &Site,
-    said: &UseStateHandle<Said>,
+    said: &UseStateHandle<Copied>,
 ) -> Html {
     let (session, clock, played) = (session.clone(), clock.clone(), played.clone());
     let depends_on = (Rc::as_ptr(&played.record).addr(), site.clone(), said.clone());

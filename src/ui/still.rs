@@ -13,11 +13,13 @@ use crate::browser;
 
 /// How long the page has to paint the rest before a late part is rendered, in milliseconds: a frame.
 const LATE_MS: u32 = 20;
+/// How much longer a hidden part waits, in milliseconds: more than lies between two steps of a drag or of a run.
+const HIDDEN_MS: u32 = 200;
 
 #[derive(Properties)]
 pub struct StillProps {
-    /// Names all that the part depends on.
-    pub stamp: AttrValue,
+    /// Names all that the part depends on; none if that may be anything.
+    pub stamp: Option<AttrValue>,
     /// Makes the part.
     pub view: Callback<(), Html>,
     #[prop_or_default]
@@ -37,7 +39,7 @@ pub struct Late {
 impl PartialEq for StillProps {
     fn eq(&self, other: &Self) -> bool {
         let is_playing = |props: &StillProps| props.late.is_some_and(|late| late.is_playing);
-        (&self.stamp, is_playing(self)) == (&other.stamp, is_playing(other))
+        self.stamp.is_some() && (&self.stamp, is_playing(self)) == (&other.stamp, is_playing(other))
     }
 }
 
@@ -48,7 +50,8 @@ pub struct Still {
 }
 
 impl Component for Still {
-    type Message = ();
+    /// Whether it has waited for as long as a hidden part does.
+    type Message = bool;
     type Properties = StillProps;
 
     fn create(_: &Context<Still>) -> Still {
@@ -58,13 +61,19 @@ impl Component for Still {
     fn changed(&mut self, context: &Context<Still>, _: &StillProps) -> bool {
         let link = context.link().clone();
         let late = context.props().late;
-        self.timer = late.map(|_| Timeout::new(LATE_MS, move || link.send_message(())));
+        self.timer = late.map(|_| Timeout::new(LATE_MS, move || link.send_message(false)));
         late.is_none()
     }
 
     /// The time for what is late has come.
-    fn update(&mut self, context: &Context<Still>, (): ()) -> bool {
-        context.props().late.is_none_or(|late| !late.is_playing || browser::is_panel_in_sight(late.place))
+    fn update(&mut self, context: &Context<Still>, has_waited: bool) -> bool {
+        let Some(Late { place, is_playing }) = context.props().late else { return true };
+        if !has_waited && browser::is_hidden(place) {
+            let link = context.link().clone();
+            self.timer = Some(Timeout::new(HIDDEN_MS, move || link.send_message(true)));
+            return false;
+        }
+        !is_playing || browser::is_panel_in_sight(place)
     }
 
     fn view(&self, context: &Context<Still>) -> Html {

@@ -31,7 +31,7 @@ const NOT_COPIED: &str = "The browser did not allow copying. Copy the text here:
 const ASKED: i32 = -1;
 
 /// What was said last about copying, and the text itself if the browser refused to take it.
-pub type Said = (String, String);
+pub type Copied = (String, String);
 
 /// Buttons that copy the link of a lab's page, whose query holds the fingerprint of what it shows, and the result as
 /// text. Both are made when they are asked for: a fingerprint may read whole traces.
@@ -40,7 +40,7 @@ pub fn take(
     query: impl Fn() -> String + 'static,
     report: impl Fn() -> String + 'static,
     site: &Site,
-    said: &UseStateHandle<Said>,
+    said: &UseStateHandle<Copied>,
 ) -> Html {
     let copy = |text: Rc<dyn Fn() -> String>, done: &'static str| {
         let said = said.setter();

@@ -27,7 +27,7 @@ where
     let Quest { scene, system, property } = quest;
     let (session, on_run) = (scene.session.clone(), scene.playhead.on_run());
     // Where systems stand side by side, their promises stand below the pictures.
-    let is_far = scene.room.is_narrow || scene.systems.len() > 1;
+    let is_far = scene.frame.room.is_narrow || scene.systems.len() > 1;
     let on_found = Callback::from(move |found: Rc<Counterexample>| {
         on_run.emit(());
         session.change(false, move |config| {

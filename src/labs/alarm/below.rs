@@ -11,11 +11,11 @@ use super::run::{Facts, quiet_months};
 use super::settings::AlarmConfig;
 use super::words;
 use crate::browser;
-use crate::kit::drawers::{CHALLENGES_DRAWER, drawer};
+use crate::kit::drawers::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
 use crate::kit::fields::fields;
-use crate::kit::film_page::{self, RESULTS, SETTINGS};
+use crate::kit::film_stage::{FilmVisit, RESULTS, SETTINGS};
 use crate::kit::session::Session;
-use crate::ui::challenges::{CHALLENGES, challenges};
+use crate::ui::challenges::challenges;
 use crate::ui::panel::{button, hint, nothing, once_running, panel, paragraph};
 use crate::ui::prometheus;
 use crate::ui::table::{head, row, table};
@@ -32,33 +32,46 @@ pub struct Run {
 }
 
 /// What the parts below and beside the picture are made from.
-pub type Below = film_page::Below<Run>;
+pub type AlarmVisit = FilmVisit<Run>;
 
 /// What the alarms promised, in a line that unfolds.
-pub fn promises(of: &Below) -> Html {
-    of.still("promises", |of| folded_verdicts(&words::verdicts(&of.run.facts), &of.page.playhead))
+pub fn promises(of: &AlarmVisit) -> Html {
+    of.still(|of| folded_verdicts(&words::verdicts(&of.run.facts), &of.stage.playhead))
 }
+
+static PANELS: Panels<AlarmVisit> = Panels {
+    drawers: &[
+        drawer(QUIET_DRAWER, words::QUIET, quiet),
+        challenges_drawer(marked),
+        drawer("drawer-results", RESULTS, results),
+        drawer(
+            "drawer-export",
+            words::EXPORT,
+            |of| html! { <RuleFile settings={of.run.session.config.run.clone()} /> },
+        ),
+        drawer(SETTINGS_DRAWER, SETTINGS, |of| once_running(|| settings(&of.run.session))),
+    ],
+    report: |AlarmVisit { run, .. }| {
+        let settings = &run.session.config.run;
+        words::report(settings, &run.outcome, &run.facts, &quiet_months(settings))
+    },
+};
 
 /// All that the lab offers.
-pub fn drawers(of: &Below) -> Html {
-    let Run { session, outcome, facts } = of.run.clone();
-    let (run, is_open) = (session.config.run, of.page.has_open(QUIET_DRAWER));
-    let quiet = once_running(|| html! { <Quiet settings={run.clone()} {is_open} /> });
-    let own = vec![
-        drawer(QUIET_DRAWER, words::QUIET, quiet),
-        drawer(CHALLENGES_DRAWER, CHALLENGES, of.still("challenges", marked)),
-        drawer("drawer-results", RESULTS, of.still("results", results)),
-        drawer("drawer-export", words::EXPORT, html! { <RuleFile settings={run.clone()} /> }),
-        drawer("drawer-settings", SETTINGS, of.still("settings", |of| once_running(|| settings(&of.run.session)))),
-    ];
-    of.page.drawers(own, Rc::new(move || words::report(&run, &outcome, &facts, &quiet_months(&run))))
+pub fn drawers(of: &AlarmVisit) -> Html {
+    of.drawers(&PANELS)
 }
 
-fn marked(Below { run, .. }: &Below) -> Html {
+fn quiet(AlarmVisit { run, stage }: &AlarmVisit) -> Html {
+    let is_open = stage.frame.has_open(QUIET_DRAWER);
+    once_running(|| html! { <Quiet settings={run.session.config.run.clone()} {is_open} /> })
+}
+
+fn marked(AlarmVisit { run, .. }: &AlarmVisit) -> Html {
     challenges(super::LAB.id, |name, value| condition(name, value, &run.session.config.run, &run.facts))
 }
 
-fn results(Below { run: Run { session, outcome, facts }, .. }: &Below) -> Html {
+fn results(AlarmVisit { run: Run { session, outcome, facts }, .. }: &AlarmVisit) -> Html {
     let settings = &session.config.run;
     let all = words::results(settings, facts).into_iter().map(|[name, result]| row(name, vec![result]));
     let rules = words::by_rule(settings, outcome, facts).into_iter();

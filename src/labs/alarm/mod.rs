@@ -19,7 +19,7 @@ use yew::{Html, html};
 
 use super::{Exhibit, Report, Shown};
 use crate::content::{self, Lab};
-use crate::kit::film_page;
+use crate::kit::film_stage;
 use crate::kit::later::later;
 use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
@@ -58,10 +58,10 @@ fn still(shown: &Shown) -> Html {
 /// What can be hidden: the parts of the page by their class, each with its heading.
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
-    ("beside", film_page::SETTINGS),
+    ("beside", film_stage::SETTINGS),
     ("quiet", words::QUIET),
     ("rules-file", words::EXPORT),
-    ("results", film_page::RESULTS),
+    ("results", film_stage::RESULTS),
     ("by-rule", words::BY_RULE),
     ("slow", words::SLOW),
     ("service", words::SERVICE),

@@ -5,23 +5,24 @@ use std::rc::Rc;
 use faultline_model::alarm::Outcome;
 use yew::prelude::*;
 
-use super::below::{self, Below, Run};
+use super::below::{self, AlarmVisit, Run};
 use super::canvas::canvas;
 use super::drawing::Drawing;
 use super::run::{Facts, facts, film, outcome};
 use super::settings::{AT, AlarmConfig};
 use crate::kit::drawers::CHALLENGES_DRAWER;
-use crate::kit::film_page::{self, Plan, use_visit};
+use crate::kit::film_stage::{FilmParts, Plan, use_stage};
 use crate::kit::later::{later, use_later};
 use crate::kit::session::use_session;
 use crate::ui::film::Film;
 use crate::ui::narrow::{Room, use_room};
 use crate::ui::panel::nothing;
 
-static PLAN: Plan<AlarmConfig> = Plan { at: AT, chosen: &["errors", "load", "short"], on_end: CHALLENGES_DRAWER };
+static PLAN: Plan<AlarmConfig> =
+    Plan { class: "simulated alarm", at: AT, chosen: &["errors", "load", "short"], on_end: CHALLENGES_DRAWER };
 
-later! { static PROMISES: Below = alarm_below::alarm_promises(below::promises); }
-later! { static DRAWERS: Below = alarm_below::alarm_drawers(below::drawers); }
+later! { static PROMISES: AlarmVisit = alarm_below::alarm_promises(below::promises); }
+later! { static DRAWERS: AlarmVisit = alarm_below::alarm_drawers(below::drawers); }
 
 /// A run, ready to be shown.
 struct Shown {
@@ -42,20 +43,20 @@ pub fn AlarmLab() -> Html {
         Shown { film: film(run, &outcome), facts: Rc::new(facts), drawing, outcome }
     });
     let (promises, drawers) = (use_later(&PROMISES), use_later(&DRAWERS));
-    let visit = use_visit(&session, &shown.film, &PLAN);
-    let playhead = &visit.page.playhead;
+    let stage = use_stage(&session, &shown.film, &PLAN);
+    let playhead = &stage.playhead;
     let picture = shown.drawing.at(playhead.at, Some(playhead), |layout| canvas(&session, layout));
     let run = Run { session, outcome: shown.outcome.clone(), facts: shown.facts.clone() };
-    let below = Below { run, page: visit.page.clone() };
-    let shown = film_page::Shown {
+    let visit = AlarmVisit { run, stage: stage.clone() };
+    let parts = FilmParts {
         picture,
         work: nothing(),
         is_settled: true,
-        promises: promises.of(&below),
+        promises: promises.of(&visit),
         is_judged: !playhead.is_playing,
-        drawers: drawers.of(&below),
+        drawers: drawers.of(&visit),
     };
-    visit.view(shown)
+    stage.view(&visit.run.session, &PLAN, parts)
 }
 
 /// The picture of a scenario, to look at.

@@ -7,43 +7,50 @@ use yew::prelude::*;
 use super::bench::Bench;
 use super::challenge::condition;
 use super::panels::{improve, nines, replicas, rhythms};
-use super::results::take_along;
 use super::run::Run;
 use super::words;
 use super::year::simulated_year;
-use crate::experiment::words as said;
-use crate::kit::drawers::{self as kit, CHALLENGES_DRAWER, Open, PREDICTIONS_DRAWER, drawer, predictions};
-use crate::site::Site;
-use crate::ui::challenges::{CHALLENGES, challenges};
-use crate::ui::predictions::PREDICT_FIRST;
-use crate::ui::take::Said;
+use crate::kit::drawers::{Panels, challenges_drawer, drawer, moving_drawer};
+use crate::kit::frame::Frame;
+use crate::kit::setting::Config;
+use crate::ui::challenges::challenges;
 
-/// What it is made from.
+/// What the drawers are made from.
 #[derive(Clone)]
-pub struct Below {
+pub struct AvailabilityVisit {
     pub bench: Bench,
     pub run: Rc<Run>,
-    pub open: Open,
-    /// What stands in the place of lessons that are not there yet.
-    pub waiting: AttrValue,
-    pub site: Site,
-    /// What was said of what was copied.
-    pub said: UseStateHandle<Said>,
+    pub frame: Frame,
 }
 
+static PANELS: Panels<AvailabilityVisit> = Panels {
+    drawers: &[
+        challenges_drawer(|of| {
+            challenges(super::LAB.id, |name, value| condition(name, value, &of.bench.session.config, &of.run))
+        }),
+        moving_drawer("drawer-improve", words::IMPROVE, |of| improve(&of.bench, &of.run)),
+        drawer(
+            "drawer-year",
+            words::YEAR,
+            |of| html! { <div class="panels">{ simulated_year(&of.bench, &of.run) }</div> },
+        ),
+        moving_drawer(
+            "drawer-replicas",
+            words::REPLICAS,
+            |of| html! { <div class="panels">{ replicas(&of.bench) }</div> },
+        ),
+        drawer(
+            "drawer-nines",
+            words::NINES,
+            |of| html! { <div class="panels">{ rhythms(&of.run) }{ nines(&of.run) }</div> },
+        ),
+    ],
+    report: |of| words::report(&of.bench.session.config, &of.run),
+};
+
 /// All that the lab offers.
-pub fn drawers(of: &Below) -> Html {
-    let Below { bench, run, .. } = of;
-    let config = &bench.session.config;
-    let marked = challenges(super::LAB.id, |name, value| condition(name, value, config, run));
-    let all = vec![
-        drawer(PREDICTIONS_DRAWER, PREDICT_FIRST, predictions(super::LAB.id, &of.waiting)),
-        drawer(CHALLENGES_DRAWER, CHALLENGES, marked),
-        drawer("drawer-improve", words::IMPROVE, improve(bench, run)),
-        drawer("drawer-year", words::YEAR, html! { <div class="panels">{ simulated_year(bench, run) }</div> }),
-        drawer("drawer-replicas", words::REPLICAS, html! { <div class="panels">{ replicas(bench) }</div> }),
-        drawer("drawer-nines", words::NINES, html! { <div class="panels">{ rhythms(run) }{ nines(run) }</div> }),
-        drawer("drawer-share", said::SHARE, take_along(config, run, &of.site, &of.said)),
-    ];
-    kit::drawers(&of.open, all)
+pub fn drawers(of: &AvailabilityVisit) -> Html {
+    of.frame.drawers(of, &PANELS, &of.bench.session.stamp(), |of| {
+        of.bench.session.config.to_signed_query(&of.run.fingerprint())
+    })
 }

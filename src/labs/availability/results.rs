@@ -1,4 +1,4 @@
-//! What the diagram comes to: the availability, its downtime, the target; and taking it along.
+//! What the diagram comes to: the availability, its downtime, the target.
 
 use std::rc::Rc;
 
@@ -9,11 +9,8 @@ use yew::prelude::*;
 use super::run::{Run, shared};
 use super::settings::AvailabilityConfig;
 use super::words;
-use crate::kit::setting::Config;
-use crate::site::Site;
 use crate::ui::panel::{changing, fault, hint, panel};
 use crate::ui::table::{head, row, table};
-use crate::ui::take::{Said, take};
 
 /// The result.
 pub fn results(config: &AvailabilityConfig, run: &Rc<Run>) -> Html {
@@ -46,14 +43,4 @@ fn headline(config: &AvailabilityConfig, exact: &Evaluation) -> Html {
             { hint(words::YEAR_CONVENTION) }
         </>
     }
-}
-
-/// Copies the result as text, or the link with the fingerprint of what it shows.
-pub fn take_along(config: &AvailabilityConfig, run: &Rc<Run>, site: &Site, said: &UseStateHandle<Said>) -> Html {
-    let query = {
-        let (config, run) = (config.clone(), run.clone());
-        move || config.to_signed_query(&run.fingerprint())
-    };
-    let (config, run) = (config.clone(), run.clone());
-    take(super::LAB.id, query, move || words::report(&config, &run), site, said)
 }

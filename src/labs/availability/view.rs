@@ -1,12 +1,14 @@
 //! The lab's page: the picture with its result first, the story beside it, everything else below.
 
+use std::rc::Rc;
+
 use faultline_model::diagram::{BlockKind, BlockPath, Diagram, Edit};
 use faultline_model::maths::chance::Chance;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::adding::{self, Spot};
-use super::below::{self, Below};
+use super::below::{self, AvailabilityVisit};
 use super::bench::Bench;
 use super::days::days;
 use super::diagram::DiagramPicture;
@@ -18,20 +20,14 @@ use super::run::Run;
 use super::settings::AvailabilityConfig;
 use super::words;
 use crate::browser;
-use crate::kit::drawers::{CHALLENGES_DRAWER, opening, use_open};
-use crate::kit::fields::undo_keys;
+use crate::kit::drawers::CHALLENGES_DRAWER;
+use crate::kit::frame::{Page, use_frame};
 use crate::kit::later::{later, use_later};
 use crate::kit::session::use_session;
 use crate::kit::story::use_story;
-use crate::loading::use_lessons;
-use crate::site::use_site;
-use crate::ui::narrow::use_room;
-use crate::ui::notice::link_notes;
 use crate::ui::panel::hint;
-use crate::ui::predictions::PICTURE_ID;
-use crate::ui::take::{Said, trace_note};
 
-later! { static DRAWERS: Below = availability_below::availability_drawers(below::drawers); }
+later! { static DRAWERS: AvailabilityVisit = availability_below::availability_drawers(below::drawers); }
 
 /// The lab.
 #[component]
@@ -42,11 +38,9 @@ pub fn AvailabilityLab() -> Html {
     let refusal = use_state(String::new);
     // Where the next part comes.
     let spot = use_state(|| None::<Spot>);
-    let said = use_state(Said::default);
-    let waiting = use_lessons(super::LAB.id);
-    let site = use_site();
-    let (story, open, drawers) = (use_story(&session), use_open(), use_later(&DRAWERS));
-    let direction = if use_room().is_narrow { Direction::Down } else { Direction::Across };
+    let (frame, drawers) = (use_frame(super::LAB.id), use_later(&DRAWERS));
+    let story = use_story(&session);
+    let direction = if frame.room.is_narrow { Direction::Down } else { Direction::Across };
     let config = session.config.clone();
     let run = use_memo(config.clone(), Run::of);
 
@@ -86,7 +80,7 @@ pub fn AvailabilityLab() -> Html {
     let n_parts = config.diagram.names().len();
     let weakest = if weakest.len() < n_parts { weakest } else { Vec::new() };
     let bench = Bench { session: session.clone(), selection: selected.clone(), direction, on_select, on_edit };
-    let on_end = opening(&open, CHALLENGES_DRAWER);
+    let on_end = frame.opening(CHALLENGES_DRAWER);
     // The story goes on by its buttons. Whoever presses a part draws a system of her own.
     let is_own = is_chosen || spot.is_some() || !story.is_told(&config);
     let on_add = is_own.then(|| {
@@ -100,40 +94,49 @@ pub fn AvailabilityLab() -> Html {
         let spot = spot.setter();
         Callback::from(move |_: MouseEvent| spot.set(None))
     };
-    let below = Below { bench: bench.clone(), run: run.clone(), open, waiting, site, said };
+    let visit = AvailabilityVisit { bench: bench.clone(), run: run.clone(), frame: frame.clone() };
+    let stage = html! {
+        <div class="squared">
+            <DiagramPicture diagram={config.diagram.clone()} {direction} selection={selected} {is_chosen}
+                outcome={outcome::lines(system)} {weakest} on_select={bench.on_select.clone()}
+                on_edit={bench.on_edit.clone()} {on_add} />
+            { for system.map(|system| days(system, before.unwrap_or(system), direction)) }
+        </div>
+    };
+    let controls = html! {
+        <>
+            { match &*spot {
+                Some(spot) => adding::kinds(&bench, spot, on_close),
+                None if is_chosen => block_editor(&bench),
+                None => hint(words::PRESS),
+            } }
+            { for is_own.then(|| questions(&bench)) }
+        </>
+    };
+    let page = Page {
+        class: "availability",
+        names: [words::PICTURE_LABEL, words::BESIDE],
+        story: story.view(&session, None, on_end),
+        fingerprint: Some(&|| run.fingerprint()),
+        stage,
+        controls,
+        below: html! { <>{ changing(&bench, &refusal, &run) }{ drawers.of(&visit) }</> },
+        ..Page::default()
+    };
+    frame.view(&session, page)
+}
+
+/// What changes the diagram, and its result.
+fn changing(bench: &Bench, refusal: &str, run: &Rc<Run>) -> Html {
     html! {
-        <div class="availability" onkeydown={undo_keys(&session)}>
-            { link_notes(&session.notes) }
-            { trace_note(config.trace.as_deref(), || run.fingerprint()) }
-            <div class="bench">
-                <section id={PICTURE_ID} class="stage" aria-label={words::PICTURE_LABEL}>
-                    <div class="squared">
-                        <DiagramPicture diagram={config.diagram.clone()} {direction} selection={selected} {is_chosen}
-                            outcome={outcome::lines(system)} {weakest} on_select={bench.on_select.clone()}
-                            on_edit={bench.on_edit.clone()} {on_add} />
-                        { for system.map(|system| days(system, before.unwrap_or(system), direction)) }
-                    </div>
-                </section>
-                <div class="beside">
-                    { story.view(&session, None, on_end) }
-                    { match &*spot {
-                        Some(spot) => adding::kinds(&bench, spot, on_close),
-                        None if is_chosen => block_editor(&bench),
-                        None => hint(words::PRESS),
-                    } }
-                    { for is_own.then(|| questions(&bench)) }
-                </div>
-            </div>
-            <div class="bench changing">
-                <section class="stage" aria-label={words::CHANGE}>
-                    { toolbar(&bench) }
-                    <p class="refusal" role="status">{ &*refusal }</p>
-                    { notation_field(&bench) }
-                    <p class="hint keys">{ words::PICTURE_HINT }</p>
-                </section>
-                { results(&config, &run) }
-            </div>
-            { drawers.of(&below) }
+        <div class="bench changing">
+            <section class="stage" aria-label={words::CHANGE}>
+                { toolbar(bench) }
+                <p class="refusal" role="status">{ refusal }</p>
+                { notation_field(bench) }
+                <p class="hint keys">{ words::PICTURE_HINT }</p>
+            </section>
+            { results(&bench.session.config, run) }
         </div>
     }
 }

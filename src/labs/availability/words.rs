@@ -14,6 +14,7 @@ use super::settings::AvailabilityConfig;
 use super::way::Way;
 use crate::ui::number::{counted, fixed, significant};
 
+pub const BESIDE: &str = "Beside the diagram";
 pub const PICTURE_LABEL: &str = "Block diagram";
 pub const CHANGE: &str = "Change the diagram";
 pub const PICTURE_HINT: &str = "Click a part, or use the arrow keys. Esc selects the group around a part, and Enter goes into a group. Alt and an arrow key move a part. Delete removes it.";

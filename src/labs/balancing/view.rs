@@ -6,12 +6,12 @@ use faultline_model::queueing::Rule;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::below::{self, Below};
+use super::below::{self, BalancingVisit};
 use super::run::{Compare, Run, Side};
 use super::settings::{BalancingConfig, RULES};
 use super::words;
 use crate::kit::later::later;
-use crate::kit::queue_page::{Shown, use_visit};
+use crate::kit::queue_stage::{QueuePicture, use_stage};
 use crate::ui::face::Mood;
 use crate::ui::panel::hint;
 use crate::ui::queue::{Queue, queue};
@@ -23,23 +23,24 @@ const WORK: work::Words =
 /// How long Ana finds it fair to wait, on average.
 const FAIR: Tick = Tick(600_000);
 
-later! { static PROMISES: Below = balancing_below::balancing_promises(below::promises); }
-later! { static DRAWERS: Below = balancing_below::balancing_drawers(below::drawers); }
+later! { static PROMISES: BalancingVisit = balancing_below::balancing_promises(below::promises); }
+later! { static DRAWERS: BalancingVisit = balancing_below::balancing_drawers(below::drawers); }
 
 /// The lab.
 #[component]
 pub fn BalancingLab() -> Html {
-    let visit = use_visit(&PROMISES, &DRAWERS);
-    let config = &visit.session.config;
+    let stage = use_stage([words::STAGE, words::BESIDE], &PROMISES, &DRAWERS);
+    let config = &stage.session.config;
     let BalancingConfig { at, rule, timeout, .. } = *config;
     let work = use_work(config.paced(Rule::Random), || Some(Compare::new(config)));
-    let Some(run) = work.output.clone() else { return visit.waiting(&work.progress, &WORK) };
-    let (side, is_narrow) = (run.side(rule), visit.is_narrow);
+    let bar = work::bar(&work.progress, &WORK);
+    let Some(run) = work.output.clone() else { return stage.waiting(bar) };
+    let (side, is_narrow) = (run.side(rule), stage.frame.room.is_narrow);
     let draw = {
         let run = run.clone();
         Callback::from(move |now| drawn(run.side(rule), now, timeout, is_narrow))
     };
-    visit.page(Shown {
+    stage.view(QueuePicture {
         run: run.clone(),
         setup: &side.setup,
         // Each rule has a run of its own.
@@ -48,13 +49,11 @@ pub fn BalancingLab() -> Html {
         at,
         draw,
         outcome: words::outcome(side),
-        fingerprint: run.fingerprint(),
+        fingerprint: &|| run.fingerprint(),
         is_settled: work.is_settled,
-        progress: &work.progress,
-        work: &WORK,
-        names: [words::STAGE, words::BESIDE],
+        bar,
         chosen: &["rule", "busy", "news", "trouble"],
-        below: compared(rule, &run),
+        under: compared(rule, &run),
     })
 }
 

@@ -6,7 +6,7 @@ use faultline_model::caching::morning::{END_S, Outcome, PATIENCE_US};
 use faultline_model::maths::caching::counted_share;
 use yew::prelude::*;
 
-use super::below::Below;
+use super::below::CacheVisit;
 use super::run::{Run, SIZES_PERCENT, compared};
 use super::settings::CacheConfig;
 use super::view::{WORK, zipf};
@@ -19,7 +19,7 @@ use crate::ui::table::{Row, head, row, table};
 use crate::work;
 
 /// Hits over the room in the cache, for a few rules.
-pub fn by_size(of: &Below) -> Html {
+pub fn by_size(of: &CacheVisit) -> Html {
     let bar = work::bar(&of.sizing, &WORK);
     let sized = of.sized.as_ref().and_then(|done| match &done.run {
         Run::Rules(counted) => Some((&done.config, counted)),
@@ -29,7 +29,7 @@ pub fn by_size(of: &Below) -> Html {
     panel("by-size", words::BY_SIZE, vec![drawn, bar, hint(words::SIZES_HINT)])
 }
 
-fn curves(config: &CacheConfig, counted: &[Counted], of: &Below) -> Html {
+fn curves(config: &CacheConfig, counted: &[Counted], of: &CacheVisit) -> Html {
     let line = |(rule, counted): (Rule, &[Counted])| {
         let shares = || counted.iter().map(counted_share);
         Series {
@@ -48,15 +48,17 @@ fn curves(config: &CacheConfig, counted: &[Counted], of: &Below) -> Html {
         series: compared(config.rule).into_iter().zip(counted.chunks(SIZES_PERCENT.len())).map(line).collect(),
         markers: Vec::new(),
         here: Some(of.session.config.room.into()),
-        is_narrow: of.is_narrow,
+        is_narrow: of.frame.room.is_narrow,
     })
 }
 
 /// What came of the run, in numbers.
-pub fn figures(of: &Below) -> Html {
+pub fn figures(of: &CacheVisit) -> Html {
     let config = &of.shown;
     let parts = match &of.done.run {
-        Run::Morning(run) => vec![paragraph(words::whole_load(config, run)), queue(config, run, of.is_narrow)],
+        Run::Morning(run) => {
+            vec![paragraph(words::whole_load(config, run)), queue(config, run, of.frame.room.is_narrow)]
+        }
         Run::Rules(counted) => {
             let line = |counted: &Counted| Row {
                 class: if counted.rule == config.rule { "here" } else { "" },
@@ -100,7 +102,7 @@ fn queue(config: &CacheConfig, run: &Outcome, is_narrow: bool) -> Html {
 }
 
 /// A key with a time to live.
-pub fn expiry(of: &Below) -> Html {
+pub fn expiry(of: &CacheVisit) -> Html {
     let fields = fields(&of.session, "inline", &["every", "ttl"]);
     panel("expiry", words::EXPIRY, vec![fields, status(words::expiry(&of.session.config)), hint(words::EXPIRY_SAID)])
 }

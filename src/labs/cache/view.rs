@@ -7,27 +7,21 @@ use faultline_model::tick::Tick;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::below::{self, Below};
+use super::below::{self, CacheVisit};
 use super::film::film;
 use super::run::{Done, N_REQUESTS, Run, sizing, trouble, working};
 use super::settings::{CacheConfig, View, ZIPF_MAX, show_zipf};
 use super::{morning, rules, steps, words};
-use crate::kit::drawers::{CHALLENGES_DRAWER, opening, use_open};
-use crate::kit::fields::{field, undo_keys};
+use crate::kit::drawers::CHALLENGES_DRAWER;
+use crate::kit::fields::field;
+use crate::kit::frame::{Page, unfinished, use_first_picture, use_frame};
 use crate::kit::later::{later, use_later};
 use crate::kit::numbers;
 use crate::kit::session::{Session, use_session};
 use crate::kit::story::{use_played, use_story};
-use crate::kit::unfinished::{unfinished, use_first_picture};
-use crate::loading::use_lessons;
-use crate::site::use_site;
-use crate::ui::narrow::use_room;
-use crate::ui::notice::link_notes;
 use crate::ui::panel::{button, nothing, once_running, status};
 use crate::ui::play::{Playhead, use_playhead};
-use crate::ui::predictions::PICTURE_ID;
 use crate::ui::slider::{Slider, slider};
-use crate::ui::take::{Said, trace_note};
 use crate::ui::verdicts::{Standing, VerdictLine, folded_verdicts};
 use crate::ui::words::{PAUSE, PLAY, PLAYHEAD, TIMELINE};
 use crate::work::{self, use_work};
@@ -44,19 +38,18 @@ pub const SIZES_DRAWER: &str = "drawer-sizes";
 
 type Caches = Session<CacheConfig>;
 
-later! { static DRAWERS: Below = cache_below::cache_drawers(below::drawers); }
+later! { static DRAWERS: CacheVisit = cache_below::cache_drawers(below::drawers); }
 
 /// The lab.
 #[component]
 pub fn CacheLab() -> Html {
     let session = use_session::<CacheConfig>();
     let config = &session.config;
-    let (said, waiting, site) = (use_state(Said::default), use_lessons(super::LAB.id), use_site());
-    let (room, drawers, open) = (use_room(), use_later(&DRAWERS), use_open());
+    let (frame, drawers) = (use_frame(super::LAB.id), use_later(&DRAWERS));
     let is_counted = config.view == View::Rules;
     let quick = use_work(config.scenario(), || is_counted.then(|| working(config, N_QUICK)));
     let work = use_work(config.scenario(), || Some(working(config, N_REQUESTS)));
-    let is_sized = *open == Some(SIZES_DRAWER);
+    let is_sized = frame.has_open(SIZES_DRAWER);
     let sized = use_work((config.workload(), config.rule, is_sized), || is_sized.then(|| sizing(config)));
     let films = use_memo((), |()| [film()]);
     let on_rest = {
@@ -69,46 +62,40 @@ pub fn CacheLab() -> Html {
     let is_quicker = !work.is_settled && quick.is_settled && is_counted;
     let output = if is_quicker { quick.output } else { work.output.clone() };
     let first = use_first_picture();
+    let story = story.view(&session, Some(&playhead), frame.opening(CHALLENGES_DRAWER));
+    let page = Page { class: "cache", names: [words::STAGE, words::BESIDE], story, ..Page::default() };
     let Some(done) = output else {
-        let told = story.view(&session, Some(&playhead), opening(&open, CHALLENGES_DRAWER));
-        return unfinished("cache", first, told, work::bar(&work.progress, &WORK));
+        return frame.view(&session, Page { stage: unfinished(first, work::bar(&work.progress, &WORK)), ..page });
     };
     // What is drawn belongs to the run that there is; the rule that stands out may be another one by now.
     let shown = CacheConfig { rule: config.rule, ..done.config.clone() };
-    let drawn = picture(&shown, &done.run, playhead.at, room.is_narrow, playhead.is_playing);
-    let on_end = opening(&open, CHALLENGES_DRAWER);
-    let below = Below {
+    let drawn = picture(&shown, &done.run, playhead.at, frame.room.is_narrow, playhead.is_playing);
+    let visit = CacheVisit {
         session: session.clone(),
         shown: shown.clone(),
         done: done.clone(),
         is_settled: work.is_settled,
         sized: sized.output,
         sizing: sized.progress,
-        is_narrow: room.is_narrow,
-        open,
-        waiting,
-        site,
-        said,
+        frame: frame.clone(),
     };
-    html! {
-        <div class="cache" onkeydown={undo_keys(&session)}>
-            { link_notes(&session.notes) }
-            { trace_note(config.trace.as_deref().filter(|_| work.is_settled), || done.run.fingerprint()) }
-            <div class="bench">
-                <section id={PICTURE_ID} class="stage" aria-label={words::STAGE}>
-                    <div class="squared">{ drawn }</div>
-                    { if config.view == View::Morning { timeline(&playhead) } else { nothing() } }
-                    { work::bar(&work.progress, &WORK) }
-                </section>
-                <section class="beside" aria-label={words::BESIDE}>
-                    { story.view(&session, Some(&playhead), on_end) }
-                    { once_running(|| chosen(&session)) }
-                    { outcome(&shown, &done, &playhead) }
-                </section>
-            </div>
-            { drawers.of(&below) }
-        </div>
-    }
+    let stage = html! {
+        <>
+            <div class="squared">{ drawn }</div>
+            { if config.view == View::Morning { timeline(&playhead) } else { nothing() } }
+            { work::bar(&work.progress, &WORK) }
+        </>
+    };
+    let controls = html! { <>{ once_running(|| chosen(&session)) }{ outcome(&shown, &done, &playhead) }</> };
+    let page = Page {
+        fingerprint: Some(&|| done.run.fingerprint()),
+        is_behind: !work.is_settled,
+        stage,
+        controls,
+        below: drawers.of(&visit),
+        ..page
+    };
+    frame.view(&session, page)
 }
 
 /// The picture of a run.

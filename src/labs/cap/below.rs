@@ -16,11 +16,10 @@ use crate::experiment::breaker::{Quest, breakable, search};
 use crate::experiment::scene::Scene;
 use crate::experiment::seen::{Named, healing, promises_with, seen};
 use crate::experiment::words as said;
-use crate::kit::drawers::drawer;
+use crate::kit::drawers::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
 use crate::kit::later::later;
 use crate::kit::newest::Newest;
 use crate::kit::session::Session;
-use crate::ui::challenges::CHALLENGES;
 use crate::ui::desk::{Offer, Offers};
 use crate::ui::panel::{hint, nothing};
 use crate::ui::play::Playhead;
@@ -63,12 +62,6 @@ impl Shown {
     fn named(&self) -> Vec<Named<'_>> {
         self.run.sides.iter().map(|side| (words::side(side.side), &side.account)).collect()
     }
-
-    /// A part that depends on the runs and not on the playhead.
-    fn still(&self, name: &str, view: fn(&Shown) -> Html) -> Html {
-        let shown = self.clone();
-        self.scene.still(name, move |scene| view(&Shown { scene: scene.clone(), ..shown.clone() }))
-    }
 }
 
 thread_local! {
@@ -89,23 +82,22 @@ pub fn scores(scene: &Scene<CapConfig>) -> Html {
     html! { <div class={format!("systems n{}", shown.run.sides.len())}>{ for shown.run.sides.iter().map(score) }</div> }
 }
 
+static PANELS: Panels<Shown> = Panels {
+    drawers: &[
+        challenges_drawer(marked),
+        drawer("drawer-seen", said::SEEN, results),
+        drawer("drawer-promises", said::VERDICTS, promises),
+        drawer("drawer-levels", words::LEVELS, compared),
+        drawer("drawer-delay", words::DELAY, waiting),
+        drawer("drawer-definitions", words::DEFINITIONS, meant),
+        drawer(SETTINGS_DRAWER, said::SETTINGS, settings),
+    ],
+    report: |of| words::report(of.scene.config(), &of.run),
+};
+
 /// All that the lab offers.
 pub fn drawers(scene: &Scene<CapConfig>) -> Html {
-    let shown = &Shown::of(scene);
-    let own = vec![
-        drawer("drawer-challenges", CHALLENGES, shown.still("challenges", marked)),
-        drawer("drawer-seen", said::SEEN, shown.still("results", results)),
-        drawer("drawer-promises", said::VERDICTS, shown.still("promises", promises)),
-        drawer("drawer-levels", words::LEVELS, shown.still("levels", compared)),
-        drawer("drawer-delay", words::DELAY, shown.still("delay", waiting)),
-        drawer("drawer-definitions", words::DEFINITIONS, shown.still("definitions", meant)),
-    ];
-    shown.scene.drawers(own, shown.still("settings", settings), take_along(shown))
-}
-
-fn take_along(shown: &Shown) -> Html {
-    let (config, run) = (shown.session().config.clone(), shown.run.clone());
-    shown.scene.take(move || words::report(&config, &run))
+    scene.drawers(Shown::of(scene), &PANELS)
 }
 
 fn results(shown: &Shown) -> Html {
@@ -141,7 +133,7 @@ fn marked(shown: &Shown) -> Html {
 pub fn deeds(scene: &Scene<CapConfig>) -> Html {
     let asks = asks(scene.config().story);
     let offers = Offers { asks: &asks, slow: Tick(60_000), skew_us: None };
-    scene.deeds(&offers, scene.room.picture_beside(scene.config().nodes), hint(words::FORK_HINT))
+    scene.deeds(&offers, scene.frame.room.picture_beside(scene.config().nodes), hint(words::FORK_HINT))
 }
 
 /// What clients can be told to ask, by the story.

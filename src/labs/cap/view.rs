@@ -15,6 +15,7 @@ use crate::experiment::scene::{Scene, System, Visit, end, films, still_pictures,
 use crate::experiment::script::Scripted;
 use crate::experiment::words::{self as said, holding};
 use crate::kit::fields::fields;
+use crate::kit::frame::Page;
 use crate::kit::later::{later, use_later};
 use crate::kit::session::Session;
 use crate::living;
@@ -22,11 +23,11 @@ use crate::ui::cluster::Kind;
 use crate::ui::narrow::Room;
 use crate::ui::panel::nothing;
 
-type Page = Scene<CapConfig>;
+type CapScene = Scene<CapConfig>;
 
-later! { static DEEDS: Page = cap_below::cap_deeds(below::deeds); }
-later! { static SCORES: Page = cap_below::cap_scores(below::scores); }
-later! { static DRAWERS: Page = cap_below::cap_drawers(below::drawers); }
+later! { static DEEDS: CapScene = cap_below::cap_deeds(below::deeds); }
+later! { static SCORES: CapScene = cap_below::cap_scores(below::scores); }
+later! { static DRAWERS: CapScene = cap_below::cap_drawers(below::drawers); }
 
 later! { static LIVING: Session<CapConfig> = cap_living::cap_living(living::page); }
 
@@ -49,16 +50,14 @@ fn Staged(Visit { session }: &Visit<CapConfig>) -> Html {
     // First: the pictures mark what they find.
     let scores = scores.of(&scene);
     let pictures = html! { <>{ pictures(&scene, &run, deeds.of(&scene)) }{ scores }</> };
-    let parts = html! {
-        <>
-            <div class="bench">
-                { scene.stage(words::STAGE, pictures) }
-                { scene.beside(said::BESIDE, chosen, nothing()) }
-            </div>
-            { drawers.of(&scene) }
-        </>
-    };
-    scene.page("cap side-by-side", parts)
+    scene.view(Page {
+        class: "simulated cap side-by-side",
+        names: [words::STAGE, said::BESIDE],
+        stage: pictures,
+        controls: chosen,
+        below: drawers.of(&scene),
+        ..Page::default()
+    })
 }
 
 /// What stands on the stage.
@@ -72,7 +71,7 @@ fn systems(config: &CapConfig, run: &Run) -> Vec<System> {
 }
 
 /// The systems side by side. What can be done happens to all of them; the first has the menu.
-fn pictures(scene: &Page, run: &Run, menu: Html) -> Html {
+fn pictures(scene: &CapScene, run: &Run, menu: Html) -> Html {
     let menus = std::iter::once(menu).chain(std::iter::repeat_with(nothing));
     let sides = run.sides.iter().zip(scene.systems.iter()).zip(menus);
     html! {
@@ -82,7 +81,7 @@ fn pictures(scene: &Page, run: &Run, menu: Html) -> Html {
     }
 }
 
-fn picture(scene: &Page, side: &SideRun, system: &System, menu: Html) -> Html {
+fn picture(scene: &CapScene, side: &SideRun, system: &System, menu: Html) -> Html {
     let (config, name) = (scene.config(), system.name);
     let held = held(side, config, scene.playhead.at);
     // The money is what the story of the bank is about.
@@ -97,7 +96,7 @@ fn picture(scene: &Page, side: &SideRun, system: &System, menu: Html) -> Html {
                 { for paid }
                 <small>{ words::protocol(config, side.side) }</small>
             </h2>
-            { scene.picture(system, &held, scene.room.picture_beside(config.nodes), menu) }
+            { scene.picture(system, &held, scene.frame.room.picture_beside(config.nodes), menu) }
         </section>
     }
 }

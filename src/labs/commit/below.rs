@@ -6,19 +6,15 @@ use yew::prelude::*;
 use super::challenge::condition;
 use super::settings::CommitConfig;
 use super::{fingerprint, runs, words};
-use crate::experiment::words as labels;
-use crate::kit::drawers::{self as kit, CHALLENGES_DRAWER, Open, PREDICTIONS_DRAWER, drawer, predictions};
+use crate::kit::drawers::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
 use crate::kit::fields::{field, fields, session_tools};
+use crate::kit::frame::Frame;
 use crate::kit::session::Session;
 use crate::kit::setting::Config;
-use crate::promise::signed;
-use crate::site::Site;
-use crate::ui::challenges::{CHALLENGES, challenges};
+use crate::ui::challenges::challenges;
 use crate::ui::number::fixed;
 use crate::ui::panel::{hint, nothing, panel};
-use crate::ui::predictions::PREDICT_FIRST;
 use crate::ui::table::{head, row, table};
-use crate::ui::take::{Said, take};
 
 const CHANCES_DRAWER: &str = "drawer-chances";
 /// So many crashes are played for the figures that need luck.
@@ -26,29 +22,28 @@ const N_CRASHES: u32 = 20_000;
 /// Of very many payments fewer crashes tell as much, and each costs more.
 const N_PAYMENTS_MAX: u32 = 1_000_000;
 
-/// What the panels below the picture are made from.
-pub struct Below {
+/// What the drawers are made from.
+#[derive(Clone)]
+pub struct CommitVisit {
     pub session: Session<CommitConfig>,
-    pub open: Open,
-    /// What stands in the place of lessons that are not there yet.
-    pub waiting: AttrValue,
-    pub site: Site,
-    /// What was said of what was copied.
-    pub said: UseStateHandle<Said>,
+    pub frame: Frame,
 }
 
+static PANELS: Panels<CommitVisit> = Panels {
+    drawers: &[
+        challenges_drawer(|of| challenges(super::LAB.id, |name, value| condition(name, value, &of.session.config))),
+        drawer("drawer-rules", words::RULES, |of| rules(&of.session.config)),
+        drawer(CHANCES_DRAWER, words::CHANCES, |of| chances(&of.session, of.frame.has_open(CHANCES_DRAWER))),
+        drawer(SETTINGS_DRAWER, words::SETTINGS, |of| settings(&of.session)),
+    ],
+    report: |of| words::report(&of.session.config, &runs(&of.session.config)),
+};
+
 /// All that the lab offers.
-pub fn drawers(of: &Below) -> Html {
-    let config = &of.session.config;
-    let all = vec![
-        drawer(PREDICTIONS_DRAWER, PREDICT_FIRST, predictions(super::LAB.id, &of.waiting)),
-        drawer(CHALLENGES_DRAWER, CHALLENGES, challenges(super::LAB.id, |name, value| condition(name, value, config))),
-        drawer("drawer-rules", words::RULES, rules(config)),
-        drawer(CHANCES_DRAWER, words::CHANCES, chances(&of.session, *of.open == Some(CHANCES_DRAWER))),
-        drawer("drawer-settings", words::SETTINGS, settings(&of.session)),
-        drawer("drawer-share", labels::SHARE, take_along(of)),
-    ];
-    kit::drawers(&of.open, all)
+pub fn drawers(of: &CommitVisit) -> Html {
+    of.frame.drawers(of, &PANELS, &of.session.stamp(), |of| {
+        of.session.config.to_signed_query(&fingerprint(&runs(&of.session.config)))
+    })
 }
 
 /// What every rule comes to, at each place of a crash.
@@ -98,13 +93,4 @@ fn settings(session: &Session<CommitConfig>) -> Html {
             <p class="tools">{ session_tools(session, words::RESET) }</p>
         </div>
     }
-}
-
-fn take_along(of: &Below) -> Html {
-    let config = of.session.config.clone();
-    let query = {
-        let config = config.clone();
-        move || CommitConfig { trace: Some(signed(&fingerprint(&runs(&config)))), ..config.clone() }.to_query()
-    };
-    take(super::LAB.id, query, move || words::report(&config, &runs(&config)), &of.site, &of.said)
 }

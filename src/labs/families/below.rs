@@ -16,10 +16,10 @@ use super::words;
 use crate::experiment::scene::Scene;
 use crate::experiment::seen::{Named, healing, promises, seen};
 use crate::experiment::words as said;
-use crate::kit::drawers::drawer;
+use crate::kit::drawers::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
 use crate::kit::newest::Newest;
 use crate::kit::session::Session;
-use crate::ui::challenges::{CHALLENGES, challenges};
+use crate::ui::challenges::challenges;
 use crate::ui::cluster::place_in;
 use crate::ui::desk::{Offer, Offers};
 use crate::ui::panel::{hint, nothing};
@@ -50,12 +50,6 @@ impl Shown {
     pub fn named(&self) -> Vec<Named<'_>> {
         FAMILIES.iter().zip(&self.run.sides).map(|(family, side)| (words::family(*family), side)).collect()
     }
-
-    /// A part that depends on the runs and not on the playhead.
-    fn still(&self, name: &str, view: fn(&Shown) -> Html) -> Html {
-        let shown = self.clone();
-        self.scene.still(name, move |scene| view(&Shown { scene: scene.clone(), ..shown.clone() }))
-    }
 }
 
 thread_local! {
@@ -70,21 +64,20 @@ pub fn judged(scene: &Scene<FamiliesConfig>) -> Html {
     nothing()
 }
 
+static PANELS: Panels<Shown> = Panels {
+    drawers: &[
+        challenges_drawer(marked),
+        drawer("drawer-compared", words::COMPARED, results),
+        drawer("drawer-seen", said::SEEN, answers),
+        drawer("drawer-why", words::WHY, reasons),
+        drawer(SETTINGS_DRAWER, said::SETTINGS, settings),
+    ],
+    report: |of| words::report(of.scene.config(), &of.run),
+};
+
 /// All that the lab offers.
 pub fn drawers(scene: &Scene<FamiliesConfig>) -> Html {
-    let shown = &Shown::of(scene);
-    let own = vec![
-        drawer("drawer-challenges", CHALLENGES, shown.still("challenges", marked)),
-        drawer("drawer-compared", words::COMPARED, shown.still("results", results)),
-        drawer("drawer-seen", said::SEEN, shown.still("seen", answers)),
-        drawer("drawer-why", words::WHY, shown.still("why", reasons)),
-    ];
-    shown.scene.drawers(own, shown.still("settings", settings), take_along(shown))
-}
-
-fn take_along(shown: &Shown) -> Html {
-    let (config, run) = (shown.session().config.clone(), shown.run.clone());
-    shown.scene.take(move || words::report(&config, &run))
+    scene.drawers(Shown::of(scene), &PANELS)
 }
 
 fn results(shown: &Shown) -> Html {
@@ -113,7 +106,7 @@ pub fn deeds(scene: &Scene<FamiliesConfig>) -> Html {
     ];
     let offers = Offers { asks: &asks, slow: Tick(200_000), skew_us: Some(-200_000) };
     let Some(first) = scene.systems.first() else { return nothing() };
-    let layout = layout(first.film.told().n_clients(), is_small(scene.room));
+    let layout = layout(first.film.told().n_clients(), is_small(scene.frame.room));
     let place = |chosen| place_in(&layout, &first.film, chosen, scene.playhead.at);
     scene.deeds_at(&offers, &place, hint(words::FORK_HINT))
 }

@@ -12,6 +12,7 @@ use super::words;
 use crate::experiment::scene::{Scene, System, Visit, end, films, use_run, use_scene};
 use crate::experiment::script::Scripted;
 use crate::experiment::words as said;
+use crate::kit::frame::Page;
 use crate::kit::later::{later, use_later};
 use crate::kit::session::Session;
 use crate::living;
@@ -20,11 +21,11 @@ use crate::ui::narrow::Room;
 use crate::ui::panel::nothing;
 use crate::ui::play::IS_LIVE;
 
-type Page = Scene<FamiliesConfig>;
+type FamiliesScene = Scene<FamiliesConfig>;
 
-later! { static DEEDS: Page = families_below::families_deeds(below::deeds); }
-later! { static JUDGED: Page = families_below::families_judged(below::judged); }
-later! { static DRAWERS: Page = families_below::families_drawers(below::drawers); }
+later! { static DEEDS: FamiliesScene = families_below::families_deeds(below::deeds); }
+later! { static JUDGED: FamiliesScene = families_below::families_judged(below::judged); }
+later! { static DRAWERS: FamiliesScene = families_below::families_drawers(below::drawers); }
 
 later! { static LIVING: Session<FamiliesConfig> = families_living::families_living(living::page); }
 
@@ -42,16 +43,13 @@ fn Staged(Visit { session }: &Visit<FamiliesConfig>) -> Html {
     // First: the pictures mark what is found.
     let judged = judged.of(&scene);
     let pictures = html! { <>{ pictures(&scene, deeds.of(&scene)) }{ judged }</> };
-    let parts = html! {
-        <>
-            <div class="bench">
-                { scene.stage(words::STAGE, pictures) }
-                { scene.beside(said::BESIDE, nothing(), nothing()) }
-            </div>
-            { drawers.of(&scene) }
-        </>
-    };
-    scene.page("families side-by-side", parts)
+    scene.view(Page {
+        class: "simulated families side-by-side",
+        names: [words::STAGE, said::BESIDE],
+        stage: pictures,
+        below: drawers.of(&scene),
+        ..Page::default()
+    })
 }
 
 /// Whether the cities stand side by side in a picture, and not below each other.
@@ -60,7 +58,7 @@ pub fn is_small(room: Room) -> bool {
 }
 
 /// The families side by side. What can be done happens to all of them; the first has the menu.
-fn pictures(scene: &Page, menu: Html) -> Html {
+fn pictures(scene: &FamiliesScene, menu: Html) -> Html {
     let menus = std::iter::once(menu).chain(std::iter::repeat_with(nothing));
     let longest = longest(&scene.systems);
     let sides = scene.systems.iter().zip(menus);
@@ -71,10 +69,10 @@ fn pictures(scene: &Page, menu: Html) -> Html {
     }
 }
 
-fn picture(scene: &Page, system: &System, longest: Tick, menu: Html) -> Html {
+fn picture(scene: &FamiliesScene, system: &System, longest: Tick, menu: Html) -> Html {
     let (playhead, desk) = (&scene.playhead, scene.desk(system));
     let System { film, kinds, name, .. } = system;
-    let is_small = is_small(scene.room);
+    let is_small = is_small(scene.frame.room);
     let layout = layout(film.told().n_clients(), is_small);
     let (moment, at) = (Moment::of(system, playhead.at), playhead.at);
     let view = View { name, at, longest, is_small, desk: &desk, playhead: Some(playhead) };

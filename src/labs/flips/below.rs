@@ -8,44 +8,40 @@ use super::challenge::condition;
 use super::run::{HIDDEN, Judged, fingerprint, longest};
 use super::settings::FlipsConfig;
 use super::words;
-use crate::experiment::words as labels;
-use crate::kit::drawers::{self as kit, CHALLENGES_DRAWER, Open, PREDICTIONS_DRAWER, drawer, predictions};
+use crate::kit::drawers::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
 use crate::kit::fields::{fields, session_tools};
+use crate::kit::frame::Frame;
 use crate::kit::session::Session;
 use crate::kit::setting::Config;
-use crate::site::Site;
-use crate::ui::challenges::{CHALLENGES, challenges};
+use crate::ui::challenges::challenges;
 use crate::ui::panel::{hint, nothing, panel};
-use crate::ui::predictions::PREDICT_FIRST;
 use crate::ui::table::{head, row, table};
-use crate::ui::take::{Said, take};
 
 const LONG_DRAWER: &str = "drawer-long";
 
-/// What the panels below the picture are made from.
-pub struct Below {
+/// What the drawers are made from.
+#[derive(Clone)]
+pub struct FlipsVisit {
     pub session: Session<FlipsConfig>,
     pub judged: Rc<Vec<Judged>>,
-    pub open: Open,
-    /// What stands in the place of lessons that are not there yet.
-    pub waiting: AttrValue,
-    pub site: Site,
-    /// What was said of what was copied.
-    pub said: UseStateHandle<Said>,
+    pub frame: Frame,
 }
 
+static PANELS: Panels<FlipsVisit> = Panels {
+    drawers: &[
+        challenges_drawer(|of| challenges(super::LAB.id, |name, value| condition(name, value, &of.session.config))),
+        drawer("drawer-ways", words::WAYS, |of| ways(&of.judged)),
+        drawer(LONG_DRAWER, words::LONG, |of| long(of.frame.has_open(LONG_DRAWER))),
+        drawer(SETTINGS_DRAWER, words::SETTINGS, |of| settings(&of.session)),
+    ],
+    report: |of| words::report(&of.session.config),
+};
+
 /// All that the lab offers.
-pub fn drawers(of: &Below) -> Html {
-    let config = &of.session.config;
-    let all = vec![
-        drawer(PREDICTIONS_DRAWER, PREDICT_FIRST, predictions(super::LAB.id, &of.waiting)),
-        drawer(CHALLENGES_DRAWER, CHALLENGES, challenges(super::LAB.id, |name, value| condition(name, value, config))),
-        drawer("drawer-ways", words::WAYS, ways(&of.judged)),
-        drawer(LONG_DRAWER, words::LONG, long(*of.open == Some(LONG_DRAWER))),
-        drawer("drawer-settings", words::SETTINGS, settings(&of.session)),
-        drawer("drawer-share", labels::SHARE, take_along(of)),
-    ];
-    kit::drawers(&of.open, all)
+pub fn drawers(of: &FlipsVisit) -> Html {
+    of.frame.drawers(of, &PANELS, &of.session.stamp(), |of| {
+        of.session.config.to_signed_query(&fingerprint(&of.session.config))
+    })
 }
 
 /// What comes of all ways to change as many bits, for each check.
@@ -77,13 +73,4 @@ fn settings(session: &Session<FlipsConfig>) -> Html {
             <p class="tools">{ session_tools(session, words::RESET) }</p>
         </div>
     }
-}
-
-fn take_along(of: &Below) -> Html {
-    let config = of.session.config.clone();
-    let query = {
-        let config = config.clone();
-        move || config.to_signed_query(&fingerprint(&config))
-    };
-    take(super::LAB.id, query, move || words::report(&config), &of.site, &of.said)
 }

@@ -2,59 +2,49 @@
 
 use yew::prelude::*;
 
-use super::below::{self, Below};
+use super::below::{self, FlipsVisit};
 use super::bits::Bits;
 use super::drawing::drawing;
 use super::run::{Judged, fingerprint, judged};
 use super::settings::FlipsConfig;
 use super::{long, words};
-use crate::kit::drawers::{CHALLENGES_DRAWER, opening, use_open};
-use crate::kit::fields::{field, undo_keys};
+use crate::kit::drawers::CHALLENGES_DRAWER;
+use crate::kit::fields::field;
+use crate::kit::frame::{Page, use_frame};
 use crate::kit::later::{later, use_later};
 use crate::kit::session::{Session, use_session};
 use crate::kit::story::use_story;
-use crate::loading::use_lessons;
-use crate::site::use_site;
-use crate::ui::narrow::use_room;
-use crate::ui::notice::link_notes;
 use crate::ui::panel::{changing, tool};
-use crate::ui::predictions::PICTURE_ID;
-use crate::ui::take::{Said, trace_note};
 
-later! { static DRAWERS: Below = flips_below::flips_drawers(below::drawers); }
+later! { static DRAWERS: FlipsVisit = flips_below::flips_drawers(below::drawers); }
 
 /// The lab.
 #[component]
 pub fn FlipsLab() -> Html {
     let session = use_session::<FlipsConfig>();
-    let said = use_state(Said::default);
-    let waiting = use_lessons(super::LAB.id);
-    let (site, room, drawers) = (use_site(), use_room(), use_later(&DRAWERS));
-    let (story, open) = (use_story(&session), use_open());
+    let (frame, drawers) = (use_frame(super::LAB.id), use_later(&DRAWERS));
+    let story = use_story(&session);
     let config = &session.config;
     let judged = use_memo(config.clone(), judged);
-    let below = Below { session: session.clone(), judged: judged.clone(), open: open.clone(), waiting, site, said };
+    let visit = FlipsVisit { session: session.clone(), judged: judged.clone(), frame: frame.clone() };
     let picture = if config.is_long() {
-        long::drawing(config.length, room.is_narrow)
+        long::drawing(config.length, frame.room.is_narrow)
     } else {
-        html! { <>{ drawing(config, &judged, room.is_narrow) }<Bits session={session.clone()} /></> }
+        html! { <>{ drawing(config, &judged, frame.room.is_narrow) }<Bits session={session.clone()} /></> }
     };
-    html! {
-        <div class={classes!("flips", "simulated", open.map(|_| "with-drawer"))} onkeydown={undo_keys(&session)}>
-            { link_notes(&session.notes) }
-            { trace_note(config.trace.as_deref(), || fingerprint(config)) }
-            <div class="bench">
-                <section id={PICTURE_ID} class="stage" aria-label={words::STAGE}>
-                    <div class="squared"><div class="with-bits">{ picture }</div></div>
-                </section>
-                <section class="beside" aria-label={words::CONTROLS}>
-                    { story.view(&session, None, opening(&open, CHALLENGES_DRAWER)) }
-                    { if config.is_long() { field(&session, "length") } else { verdicts(&session, &judged) } }
-                </section>
-            </div>
-            { drawers.of(&below) }
-        </div>
-    }
+    let stage = html! { <div class="squared"><div class="with-bits">{ picture }</div></div> };
+    let controls = if config.is_long() { field(&session, "length") } else { verdicts(&session, &judged) };
+    let page = Page {
+        class: "flips simulated",
+        names: [words::STAGE, words::CONTROLS],
+        story: story.view(&session, None, frame.opening(CHALLENGES_DRAWER)),
+        fingerprint: Some(&|| fingerprint(config)),
+        stage,
+        controls,
+        below: drawers.of(&visit),
+        ..Page::default()
+    };
+    frame.view(&session, page)
 }
 
 /// All verdicts in a line that unfolds, and the way back to the message as it was sent.

@@ -8,11 +8,11 @@ use yew::prelude::*;
 use super::challenge::condition;
 use super::settings::HealingConfig;
 use super::words;
-use crate::kit::drawers::{CHALLENGES_DRAWER, drawer};
+use crate::kit::drawers::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
 use crate::kit::fields::fields;
-use crate::kit::film_page::{self, LOG, RESULTS, SETTINGS};
+use crate::kit::film_stage::{FilmVisit, LOG, RESULTS, SETTINGS};
 use crate::kit::session::Session;
-use crate::ui::challenges::{CHALLENGES, challenges};
+use crate::ui::challenges::challenges;
 use crate::ui::panel::{once_running, panel};
 use crate::ui::table::{head, row, table};
 use crate::ui::verdicts::folded_verdicts;
@@ -25,32 +25,35 @@ pub struct Run {
 }
 
 /// What the parts below and beside the picture are made from.
-pub type Below = film_page::Below<Run>;
+pub type HealingVisit = FilmVisit<Run>;
 
 /// What the run promised, in a line that unfolds.
-pub fn promises(of: &Below) -> Html {
-    of.still("promises", |Below { run, page }| {
-        folded_verdicts(&words::verdicts(&run.session.config.run, &run.outcome), &page.playhead)
+pub fn promises(of: &HealingVisit) -> Html {
+    of.still(|HealingVisit { run, stage }| {
+        folded_verdicts(&words::verdicts(&run.session.config.run, &run.outcome), &stage.playhead)
     })
 }
 
+static PANELS: Panels<HealingVisit> = Panels {
+    drawers: &[
+        challenges_drawer(marked),
+        drawer("drawer-results", RESULTS, results),
+        drawer("drawer-log", LOG, |of| of.stage.log(words::time)),
+        drawer(SETTINGS_DRAWER, SETTINGS, |of| once_running(|| settings(&of.run.session))),
+    ],
+    report: |of| words::report(&of.run.session.config.run, &of.run.outcome),
+};
+
 /// All that the lab offers.
-pub fn drawers(of: &Below) -> Html {
-    let own = vec![
-        drawer(CHALLENGES_DRAWER, CHALLENGES, of.still("challenges", marked)),
-        drawer("drawer-results", RESULTS, of.still("results", results)),
-        drawer("drawer-log", LOG, of.still("log", |of| of.page.log(words::time))),
-        drawer("drawer-settings", SETTINGS, of.still("settings", |of| once_running(|| settings(&of.run.session)))),
-    ];
-    let Run { session, outcome } = of.run.clone();
-    of.page.drawers(own, Rc::new(move || words::report(&session.config.run, &outcome)))
+pub fn drawers(of: &HealingVisit) -> Html {
+    of.drawers(&PANELS)
 }
 
-fn marked(Below { run, .. }: &Below) -> Html {
+fn marked(HealingVisit { run, .. }: &HealingVisit) -> Html {
     challenges(super::LAB.id, |name, value| condition(name, value, &run.session.config.run, &run.outcome))
 }
 
-fn results(Below { run, .. }: &Below) -> Html {
+fn results(HealingVisit { run, .. }: &HealingVisit) -> Html {
     let rows = words::results(&run.session.config.run, &run.outcome).into_iter();
     let rows = rows.map(|[name, result, closed]| row(name, vec![result, closed]));
     panel("results", RESULTS, vec![table(RESULTS, &head(&words::RESULTS_HEAD), rows.collect())])

@@ -16,7 +16,7 @@ mod words;
 
 use super::{Exhibit, Report, Shown};
 use crate::content::{self, Lab};
-use crate::kit::film_page;
+use crate::kit::film_stage;
 use crate::kit::later::later;
 use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
@@ -53,9 +53,9 @@ fn still(shown: &Shown) -> Html {
 /// What can be hidden: the parts of the page by their class, each with its heading.
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
-    ("beside", film_page::SETTINGS),
-    ("results", film_page::RESULTS),
-    ("log-panel", film_page::LOG),
+    ("beside", film_stage::SETTINGS),
+    ("results", film_stage::RESULTS),
+    ("log-panel", film_stage::LOG),
     ("what-happens", words::WHAT),
     ("nodes-and-pods", words::CLUSTER),
     ("silence", words::SILENCE),

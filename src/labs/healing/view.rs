@@ -5,22 +5,23 @@ use std::rc::Rc;
 use faultline_model::platform::{Outcome, TROUBLE_S};
 use yew::prelude::*;
 
-use super::below::{self, Below, Run};
+use super::below::{self, HealingVisit, Run};
 use super::drawing::Drawing;
 use super::run::{film, outcome};
 use super::settings::{AT, HealingConfig, seconds};
 use crate::kit::drawers::PREDICTIONS_DRAWER;
-use crate::kit::film_page::{self, Plan, use_visit};
+use crate::kit::film_stage::{FilmParts, Plan, use_stage};
 use crate::kit::later::{later, use_later};
 use crate::kit::session::use_session;
 use crate::ui::film::Film;
 use crate::ui::narrow::{Room, use_room};
 use crate::ui::panel::nothing;
 
-static PLAN: Plan<HealingConfig> = Plan { at: AT, chosen: &["busy", "trouble"], on_end: PREDICTIONS_DRAWER };
+static PLAN: Plan<HealingConfig> =
+    Plan { class: "simulated healing", at: AT, chosen: &["busy", "trouble"], on_end: PREDICTIONS_DRAWER };
 
-later! { static PROMISES: Below = healing_below::healing_promises(below::promises); }
-later! { static DRAWERS: Below = healing_below::healing_drawers(below::drawers); }
+later! { static PROMISES: HealingVisit = healing_below::healing_promises(below::promises); }
+later! { static DRAWERS: HealingVisit = healing_below::healing_drawers(below::drawers); }
 
 /// A run, ready to be shown.
 struct Shown {
@@ -38,22 +39,22 @@ pub fn HealingLab() -> Html {
         Shown { film: film(run, &outcome), drawing: Drawing::new(run, &outcome, *is_narrow), outcome }
     });
     let (promises, drawers) = (use_later(&PROMISES), use_later(&DRAWERS));
-    let visit = use_visit(&session, &shown.film, &PLAN);
-    let (page, outcome) = (visit.page.clone(), shown.outcome.clone());
+    let stage = use_stage(&session, &shown.film, &PLAN);
+    let outcome = shown.outcome.clone();
     // Before that, nobody can know how long it takes.
     let healed_s = outcome.whole_after_s().max(outcome.answered_after_s()).unwrap_or(u32::MAX / 2);
     let judged_at = seconds(TROUBLE_S + healed_s).min(session.config.end());
-    let below = Below { run: Run { session, outcome }, page };
-    let playhead = &visit.page.playhead;
-    let shown = film_page::Shown {
+    let visit = HealingVisit { run: Run { session, outcome }, stage: stage.clone() };
+    let playhead = &stage.playhead;
+    let parts = FilmParts {
         picture: shown.drawing.at(playhead.at, Some(playhead)),
         work: nothing(),
         is_settled: true,
-        promises: promises.of(&below),
+        promises: promises.of(&visit),
         is_judged: playhead.at >= judged_at,
-        drawers: drawers.of(&below),
+        drawers: drawers.of(&visit),
     };
-    visit.view(shown)
+    stage.view(&visit.run.session, &PLAN, parts)
 }
 
 /// The picture of a scenario, to look at.

@@ -16,9 +16,10 @@ use super::words;
 use crate::experiment::scene::Scene;
 use crate::experiment::script::Scripted;
 use crate::experiment::stage;
-use crate::kit::drawers::drawer;
+use crate::experiment::words as said;
+use crate::kit::drawers::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer, moving_drawer};
 use crate::kit::fields::fields;
-use crate::ui::challenges::{CHALLENGES, challenges};
+use crate::ui::challenges::challenges;
 use crate::ui::cluster::place_in;
 use crate::ui::cluster_state::ClusterState;
 use crate::ui::desk::{Offers, Selected};
@@ -33,31 +34,33 @@ pub fn promises(Shown { scene, watched }: &Shown) -> Html {
     scene.still("promises", move |scene| folded_verdicts(&words::verdicts(&beliefs), &scene.playhead))
 }
 
+static PANELS: Panels<Shown> = Panels {
+    drawers: &[
+        moving_drawer(BELIEFS_DRAWER, words::BELIEFS, beliefs),
+        drawer("drawer-crowd", words::CROWD, |of| {
+            once_running(|| html! { <Crowd session={of.scene.session.clone()} /> })
+        }),
+        challenges_drawer(|of| {
+            challenges(super::LAB.id, |name, value| condition(name, value, of.scene.config(), &of.watched))
+        }),
+        drawer(SETTINGS_DRAWER, said::SETTINGS, |of| settings(&of.scene)),
+    ],
+    report: |of| words::report(of.scene.config(), &of.watched),
+};
+
 /// All that the lab offers.
-pub fn drawers(Shown { scene, watched }: &Shown) -> Html {
-    let marked = {
-        let watched = watched.clone();
-        move |scene: &Scene<MembershipConfig>| {
-            let config = scene.config();
-            challenges(super::LAB.id, |name, value| condition(name, value, config, &watched))
-        }
+pub fn drawers(of: &Shown) -> Html {
+    of.scene.drawers(of.clone(), &PANELS)
+}
+
+/// Who takes whom for dead at the playhead, once somebody looks.
+fn beliefs(Shown { scene, watched }: &Shown) -> Html {
+    let (film, at) = (&scene.systems[0].film, scene.playhead.at);
+    let beliefs = match scene.frame.has_open(BELIEFS_DRAWER) {
+        true => square(&Moment::new(&watched.beliefs, ClusterState::on(film, at), at)),
+        false => nothing(),
     };
-    let session = scene.session.clone();
-    let beliefs = match *scene.open {
-        Some(BELIEFS_DRAWER) => {
-            let (film, at) = (&scene.systems[0].film, scene.playhead.at);
-            square(&Moment::new(&watched.beliefs, ClusterState::on(film, at), at))
-        }
-        _ => nothing(),
-    };
-    let own = vec![
-        drawer(BELIEFS_DRAWER, words::BELIEFS, html! { <section class="panel">{ beliefs }</section> }),
-        drawer("drawer-crowd", words::CROWD, once_running(|| html! { <Crowd {session} /> })),
-        drawer("drawer-challenges", CHALLENGES, scene.late(".panel.challenges", false, marked)),
-    ];
-    let (config, run) = (scene.config().clone(), watched.clone());
-    let take = scene.take(move || words::report(&config, &run));
-    scene.drawers(own, scene.late(".panel.detector", false, settings), take)
+    html! { <section class="panel">{ beliefs }</section> }
 }
 
 /// What is chosen less often.
@@ -80,7 +83,7 @@ pub fn deeds(Shown { scene, .. }: &Shown) -> Html {
     let offers = Offers { asks: &[], slow: Tick(6 * Tick::SECOND.0), skew_us: None };
     let (system, at) = (&scene.systems[0], scene.playhead.at);
     let n = usize::from(scene.config().servers);
-    let layout = layout(n, scene.room.is_narrow);
+    let layout = layout(n, scene.frame.room.is_narrow);
     let hold = match scene.desk(system).selected() {
         Some(Selected::Replica(replica)) if usize::from(replica) < n => hold(scene, replica),
         _ => nothing(),

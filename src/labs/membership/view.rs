@@ -15,6 +15,7 @@ use crate::experiment::kinds::MEMBERSHIP;
 use crate::experiment::scene::{Scene, System, Visit, use_run, use_scene};
 use crate::experiment::script::Scripted;
 use crate::kit::fields::fields;
+use crate::kit::frame::Page;
 use crate::kit::later::{later, use_later};
 use crate::kit::session::Session;
 use crate::living;
@@ -25,6 +26,7 @@ use crate::ui::narrow::Room;
 use crate::ui::panel::changing;
 
 /// A visit with what came of its run.
+#[derive(Clone)]
 pub struct Shown {
     pub scene: Scene<MembershipConfig>,
     pub watched: Watched,
@@ -57,16 +59,14 @@ fn Staged(Visit { session }: &Visit<MembershipConfig>) -> Html {
     let (deeds, promises, drawers) = (use_later(&DEEDS), use_later(&PROMISES), use_later(&DRAWERS));
     let scene = &shown.scene;
     let chosen = scene.still("beside", |scene| fields(&scene.session, "sizes", chosen(scene.config().way)));
-    let parts = html! {
-        <>
-            <div class="bench">
-                { scene.stage(words::STAGE, stage(&shown, deeds.of(&shown))) }
-                { scene.beside(words::CONTROLS, chosen, promises.of(&shown)) }
-            </div>
-            { drawers.of(&shown) }
-        </>
-    };
-    scene.page("membership", parts)
+    scene.view(Page {
+        class: "simulated membership",
+        names: [words::STAGE, words::CONTROLS],
+        stage: stage(&shown, deeds.of(&shown)),
+        controls: html! { <>{ chosen }{ promises.of(&shown) }</> },
+        below: drawers.of(&shown),
+        ..Page::default()
+    })
 }
 
 /// What is chosen most.
@@ -82,7 +82,7 @@ fn chosen(way: Way) -> &'static [&'static str] {
 fn stage(shown: &Shown, menu: Html) -> Html {
     let Shown { scene, watched } = shown;
     let (playhead, system) = (&scene.playhead, &scene.systems[0]);
-    let (desk, is_tall) = (scene.desk(system), scene.room.is_narrow);
+    let (desk, is_tall) = (scene.desk(system), scene.frame.room.is_narrow);
     let moment = Moment::new(&watched.beliefs, ClusterState::on(&system.film, playhead.at), playhead.at);
     let layout = layout(moment.n, is_tall);
     let System { film, kinds, sites, name, .. } = system;

@@ -17,10 +17,10 @@ use super::words;
 use crate::experiment::breaker::goal::challenges;
 use crate::experiment::breaker::{Quest, breakable_promises, search};
 use crate::experiment::scene::Scene;
-use crate::kit::drawers::drawer;
+use crate::experiment::words as said;
+use crate::kit::drawers::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
 use crate::kit::later::later;
 use crate::kit::newest::Newest;
-use crate::ui::challenges::CHALLENGES;
 use crate::ui::desk::{Offer, Offers};
 use crate::ui::panel::{nothing, once_running};
 use crate::values::ours;
@@ -46,50 +46,46 @@ fn look(quest: &Quest<MultiConfig>) -> Html {
     search(quest, question(quest.scene.config(), quest.property))
 }
 
-/// All that the lab offers.
-pub fn drawers(scene: &Scene<MultiConfig>) -> Html {
-    let run = &whole(scene);
-    let of_run = |part: fn(&MultiConfig, &Run) -> Html| {
-        let run = run.clone();
-        move |scene: &Scene<MultiConfig>| part(scene.config(), &run)
-    };
-    let clashes = html! {
-        <div class="panels">
-            { scene.still("conflicts", of_run(conflicts)) }
-            { once_running(|| scene.late(".panel.far", false, of_run(far))) }
-        </div>
-    };
-    let comparisons = html! {
-        <div class="panels">
-            { scene.still("comparing", |scene| comparing(&scene.session)) }
-            { once_running(|| scene.late(".panel.topologies", false, |scene| topologies(scene.config()))) }
-        </div>
-    };
-    let own = vec![
-        drawer("drawer-challenges", CHALLENGES, scene.still("challenges", marked)),
+static PANELS: Panels<Scene<MultiConfig>> = Panels {
+    drawers: &[
+        challenges_drawer(marked),
         drawer("drawer-conflicts", words::CONFLICTS_PANEL, clashes),
         drawer("drawer-compare", words::COMPARE, comparisons),
-    ];
-    let settings = scene.late(".panel.network", false, |scene| {
-        html! { <div class="panels">{ more(&scene.session) }{ network(&scene.session) }</div> }
-    });
-    scene.drawers(own, settings, take_along(scene, run))
+        drawer(
+            SETTINGS_DRAWER,
+            said::SETTINGS,
+            |of| html! { <div class="panels">{ more(&of.session) }{ network(&of.session) }</div> },
+        ),
+    ],
+    report: |scene| words::report(scene.config(), &whole(scene)),
+};
+
+/// All that the lab offers.
+pub fn drawers(scene: &Scene<MultiConfig>) -> Html {
+    scene.drawers(scene.clone(), &PANELS)
+}
+
+fn clashes(scene: &Scene<MultiConfig>) -> Html {
+    let (config, run) = (scene.config(), whole(scene));
+    html! { <div class="panels">{ conflicts(config, &run) }{ once_running(|| far(config, &run)) }</div> }
+}
+
+fn comparisons(scene: &Scene<MultiConfig>) -> Html {
+    html! { <div class="panels">{ comparing(&scene.session) }{ once_running(|| topologies(scene.config())) }</div> }
 }
 
 fn marked(scene: &Scene<MultiConfig>) -> Html {
     challenges(scene, &SEARCH, |scene, name, value| condition(name, value, scene.config(), &whole(scene)))
 }
 
-/// The link and the report, to be taken along.
-fn take_along(scene: &Scene<MultiConfig>, run: &Rc<Run>) -> Html {
-    let (config, run) = (scene.config().clone(), run.clone());
-    scene.take(move || words::report(&config, &run))
-}
-
 /// What can be done at the playhead.
 pub fn deeds(scene: &Scene<MultiConfig>) -> Html {
     let asks = asks(scene.config().story);
-    scene.deeds(&Offers { asks: &asks, slow: Tick(40_000), skew_us: Some(-50_000) }, scene.room.picture(), nothing())
+    scene.deeds(
+        &Offers { asks: &asks, slow: Tick(40_000), skew_us: Some(-50_000) },
+        scene.frame.room.picture(),
+        nothing(),
+    )
 }
 
 /// What clients can be told to ask, by the story.

@@ -16,6 +16,7 @@ use crate::experiment::Experiment;
 use crate::experiment::kinds::MULTI_LEADER;
 use crate::experiment::scene::{Scene, System, Visit, use_run, use_scene};
 use crate::experiment::script::Scripted;
+use crate::kit::frame::Page;
 use crate::kit::later::{later, use_later};
 use crate::kit::session::Session;
 use crate::living;
@@ -44,17 +45,16 @@ fn Staged(Visit { session }: &Visit<MultiConfig>) -> Html {
     let held = cards(scene.config(), scene.playhead.at);
     // First: the picture marks what they find.
     let promises = promises.of(&scene);
-    let picture = scene.picture(&scene.systems[0], &held, scene.room.picture(), deeds.of(&scene));
-    let parts = html! {
-        <>
-            <div class="bench">
-                { scene.stage(words::STAGE, picture) }
-                { scene.beside(words::SIZES, scene.still("beside", |scene| sizes(&scene.session)), promises) }
-            </div>
-            { drawers.of(&scene) }
-        </>
-    };
-    scene.page("leaders", parts)
+    let picture = scene.picture(&scene.systems[0], &held, scene.frame.room.picture(), deeds.of(&scene));
+    let chosen = scene.still("beside", |scene| sizes(&scene.session));
+    scene.view(Page {
+        class: "simulated leaders",
+        names: [words::STAGE, words::SIZES],
+        stage: picture,
+        controls: html! { <>{ chosen }{ promises }</> },
+        below: drawers.of(&scene),
+        ..Page::default()
+    })
 }
 
 /// What stands on the stage.

@@ -10,19 +10,15 @@ use yew::prelude::*;
 use super::challenge::condition;
 use super::settings::{OnceConfig, TIES};
 use super::{fingerprint, words};
-use crate::experiment::words as labels;
-use crate::kit::drawers::{self as kit, CHALLENGES_DRAWER, Open, PREDICTIONS_DRAWER, drawer, predictions};
+use crate::kit::drawers::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
 use crate::kit::fields::{field, fields, session_tools};
+use crate::kit::frame::Frame;
 use crate::kit::session::Session;
 use crate::kit::setting::Config;
-use crate::promise::signed;
-use crate::site::Site;
-use crate::ui::challenges::{CHALLENGES, challenges};
+use crate::ui::challenges::challenges;
 use crate::ui::number::fixed;
 use crate::ui::panel::{changing, hint, nothing, panel, paragraph};
-use crate::ui::predictions::PREDICT_FIRST;
 use crate::ui::table::{head, row, table};
-use crate::ui::take::{Said, take};
 
 /// The drawer with the run that was chosen.
 pub const HAPPENED_DRAWER: &str = "drawer-happened";
@@ -30,39 +26,36 @@ const CHANCES_DRAWER: &str = "drawer-chances";
 /// So many messages are played for each figure that needs luck.
 const N_MESSAGES: u32 = 50_000;
 
-/// What the panels below the picture are made from.
-pub struct Below {
+/// What the drawers are made from.
+#[derive(Clone)]
+pub struct OnceVisit {
     pub session: Session<OnceConfig>,
     pub runs: Rc<Vec<Run>>,
     /// Hears which row is to be told.
     pub on_choose: Callback<usize>,
-    pub open: Open,
-    /// What stands in the place of lessons that are not there yet.
-    pub waiting: AttrValue,
-    pub site: Site,
-    /// What was said of what was copied.
-    pub said: UseStateHandle<Said>,
+    pub frame: Frame,
 }
 
+static PANELS: Panels<OnceVisit> = Panels {
+    drawers: &[
+        challenges_drawer(|of| {
+            challenges(super::LAB.id, |name, value| condition(name, value, &of.session.config, &of.runs))
+        }),
+        drawer(HAPPENED_DRAWER, words::HAPPENED, happened),
+        drawer("drawer-orders", words::ORDERS, |of| orders(&of.session.config.plan)),
+        drawer(CHANCES_DRAWER, words::CHANCES, |of| chances(&of.session, of.frame.has_open(CHANCES_DRAWER))),
+        drawer(SETTINGS_DRAWER, words::SETTINGS, |of| settings(&of.session)),
+    ],
+    report: |of| words::report(&of.session.config, &of.runs),
+};
+
 /// All that the lab offers.
-pub fn drawers(of: &Below) -> Html {
-    let Below { session, runs, .. } = of;
-    let config = &session.config;
-    let marked = challenges(super::LAB.id, |name, value| condition(name, value, config, runs));
-    let all = vec![
-        drawer(PREDICTIONS_DRAWER, PREDICT_FIRST, predictions(super::LAB.id, &of.waiting)),
-        drawer(CHALLENGES_DRAWER, CHALLENGES, marked),
-        drawer(HAPPENED_DRAWER, words::HAPPENED, happened(of)),
-        drawer("drawer-orders", words::ORDERS, orders(&config.plan)),
-        drawer(CHANCES_DRAWER, words::CHANCES, chances(session, *of.open == Some(CHANCES_DRAWER))),
-        drawer("drawer-settings", words::SETTINGS, settings(session)),
-        drawer("drawer-share", labels::SHARE, take_along(of)),
-    ];
-    kit::drawers(&of.open, all)
+pub fn drawers(of: &OnceVisit) -> Html {
+    of.frame.drawers(of, &PANELS, &of.session.stamp(), |of| of.session.config.to_signed_query(&fingerprint(&of.runs)))
 }
 
 /// The rows as buttons, and the run of the chosen one, step by step.
-fn happened(of: &Below) -> Html {
+fn happened(of: &OnceVisit) -> Html {
     let (plan, runs) = (&of.session.config.plan, &of.runs);
     let told = of.session.config.told(runs);
     let button = |(at, run): (usize, &Run)| {
@@ -145,13 +138,4 @@ fn settings(session: &Session<OnceConfig>) -> Html {
             <p class="tools">{ session_tools(session, words::RESET) }</p>
         </div>
     }
-}
-
-fn take_along(of: &Below) -> Html {
-    let (config, runs) = (of.session.config.clone(), of.runs.clone());
-    let query = {
-        let (config, runs) = (config.clone(), runs.clone());
-        move || OnceConfig { trace: Some(signed(&fingerprint(&runs))), ..config.clone() }.to_query()
-    };
-    take(super::LAB.id, query, move || words::report(&config, &runs), &of.site, &of.said)
 }

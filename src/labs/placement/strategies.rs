@@ -2,17 +2,18 @@
 
 use yew::prelude::*;
 
-use super::below::Below;
+use super::below::PlacementVisit;
 use super::lanes;
 use super::picture::Layout;
 use super::run::{Measure, Outcome};
 use super::view::Shown;
 use super::words;
+use crate::kit::frame::Frame;
 use crate::ui::panel::{changing, hint};
 
 /// The strategies. A phone has room for one measure, a frame in another page for all three.
-pub fn strategies(of: &Below) -> Html {
-    let Below { shown, room, measure: (measure, _), .. } = of;
+pub fn strategies(of: &PlacementVisit) -> Html {
+    let PlacementVisit { shown, frame: Frame { room, .. }, measure: (measure, _) } = of;
     let (run, is_phone) = (&shown.run, room.is_narrow && !room.is_low);
     let layout = match room.is_narrow {
         true if is_phone => Layout::NARROW,
@@ -37,7 +38,7 @@ pub fn strategies(of: &Below) -> Html {
 }
 
 /// What stands in the columns of the picture; on a narrow page also in the lanes.
-fn measure_choice(Below { measure: (now, setter), .. }: &Below) -> Html {
+fn measure_choice(PlacementVisit { measure: (now, setter), .. }: &PlacementVisit) -> Html {
     let one = |which: Measure| {
         let setter = setter.clone();
         let onclick = Callback::from(move |_| setter.set(Some(which)));

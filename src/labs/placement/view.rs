@@ -5,25 +5,20 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::below::{self, Below};
+use super::below::{self, PlacementVisit};
 use super::controls::settings;
 use super::crowd::crowd;
 use super::own_keys::{is_missing, missing};
 use super::run::{self, Measure, Outcome, Placed, Run};
 use super::settings::PlacementConfig;
 use super::words;
-use crate::kit::drawers::{CHALLENGES_DRAWER, opening, use_open};
-use crate::kit::fields::{session_tools, undo_keys};
+use crate::kit::drawers::CHALLENGES_DRAWER;
+use crate::kit::fields::session_tools;
+use crate::kit::frame::{Page, use_frame};
 use crate::kit::later::{later, use_later};
 use crate::kit::session::{Session, use_session};
 use crate::kit::story::use_story;
-use crate::loading::use_lessons;
-use crate::site::use_site;
-use crate::ui::narrow::use_room;
-use crate::ui::notice::link_notes;
 use crate::ui::panel::{nothing, once_running};
-use crate::ui::predictions::PICTURE_ID;
-use crate::ui::take::{Said, trace_note};
 use crate::work::{self, use_work};
 
 const WORK: work::Words =
@@ -48,55 +43,47 @@ impl Shown {
     }
 }
 
-later! { static DRAWERS: Below = placement_below::placement_drawers(below::drawers); }
+later! { static DRAWERS: PlacementVisit = placement_below::placement_drawers(below::drawers); }
 
 /// The lab.
 #[component]
 pub fn PlacementLab() -> Html {
     let session = use_session::<PlacementConfig>();
     let measure = use_state(|| None);
-    let said = use_state(Said::default);
-    let waiting = use_lessons(super::LAB.id);
-    let site = use_site();
-    let (room, drawers) = (use_room(), use_later(&DRAWERS));
-    let (story, open) = (use_story(&session), use_open());
+    let (frame, drawers) = (use_frame(super::LAB.id), use_later(&DRAWERS));
+    let story = use_story(&session);
     let work = use_work(session.config.placing(), || Some(run::placing(&session.config)));
     // The nodes move at once, also while the shards of other settings are still on their way.
     let run = use_nodes(&session.config, work.output.clone());
     let shown = run.map(|run| Shown { session: session.clone(), run });
-    let on_end = opening(&open, CHALLENGES_DRAWER);
+    let on_end = frame.opening(CHALLENGES_DRAWER);
     let looked_at = measure.or_else(|| shown.as_ref().map(telling)).unwrap_or(Measure::Writes);
     let picture = shown.as_ref().map(|shown| {
         let config = shown.config();
-        html! { <div class="squared">{ crowd(config, &shown.run, shown.chosen(), looked_at, room.is_narrow) }</div> }
+        html! { <div class="squared">{ crowd(config, &shown.run, shown.chosen(), looked_at, frame.room.is_narrow) }</div> }
     });
     let measure = (looked_at, measure.setter());
-    let below = |shown: Shown| drawers.of(&Below { shown, measure, room, open, waiting, site, said });
-    html! {
-        <div class="placement" onkeydown={undo_keys(&session)}>
-            { link_notes(&session.notes) }
-            { shown.as_ref().map_or_else(nothing, |shown| notes(shown, work.is_settled)) }
-            <div class="bench">
-                <section id={PICTURE_ID} class="stage" aria-label={words::STAGE}>
-                    { picture.unwrap_or_else(nothing) }
-                    { work::bar(&work.progress, &WORK) }
-                </section>
-                <section class="beside" aria-label={words::SETTINGS}>
-                    { story.view(&session, None, on_end) }
-                    { once_running(|| settings(&session)) }
-                    <div class="tools">{ session_tools(&session, words::RESET) }</div>
-                </section>
-            </div>
-            { shown.map_or_else(nothing, below) }
-        </div>
-    }
-}
-
-/// What is to be said of the run before it is seen.
-fn notes(shown: &Shown, is_settled: bool) -> Html {
-    let config = shown.config();
-    let promised = config.trace.as_deref().filter(|_| is_settled && !is_missing(config));
-    html! { <>{ trace_note(promised, || shown.run.fingerprint()) }{ missing(shown) }</> }
+    let below = |shown: Shown| drawers.of(&PlacementVisit { shown, measure, frame: frame.clone() });
+    let stage = html! { <>{ picture.unwrap_or_else(nothing) }{ work::bar(&work.progress, &WORK) }</> };
+    let controls = html! {
+        <>
+            { once_running(|| settings(&session)) }
+            <div class="tools">{ session_tools(&session, words::RESET) }</div>
+        </>
+    };
+    let page = Page {
+        class: "placement",
+        names: [words::STAGE, words::SETTINGS],
+        story: story.view(&session, None, on_end),
+        fingerprint: Some(&|| shown.as_ref().map(|shown| shown.run.fingerprint()).unwrap_or_default()),
+        is_behind: !work.is_settled || is_missing(&session.config),
+        notice: shown.as_ref().map_or_else(nothing, missing),
+        stage,
+        controls,
+        below: shown.clone().map_or_else(nothing, below),
+        ..Page::default()
+    };
+    frame.view(&session, page)
 }
 
 /// What tells most about the strategy that is looked at. Salting is for the sake of writes.

@@ -6,13 +6,13 @@ use faultline_model::queueing::Setup;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::below::{self, Below};
+use super::below::{self, QueuesVisit};
 use super::panels::by_load;
 use super::run::{Run, Sampling, Working};
 use super::settings::QueuesConfig;
 use super::words;
 use crate::kit::later::later;
-use crate::kit::queue_page::{Shown, use_visit};
+use crate::kit::queue_stage::{QueuePicture, use_stage};
 use crate::ui::face::Mood;
 use crate::ui::play::IS_LIVE;
 use crate::ui::queue::{Queue, queue};
@@ -21,24 +21,25 @@ use crate::work::{self, use_work};
 const WORK: work::Words =
     work::Words { doing: words::DOING, stopped: words::STOPPED, stop: words::STOP, go_on: words::GO_ON };
 
-later! { static PROMISES: Below = queues_below::queues_promises(below::promises); }
-later! { static DRAWERS: Below = queues_below::queues_drawers(below::drawers); }
+later! { static PROMISES: QueuesVisit = queues_below::queues_promises(below::promises); }
+later! { static DRAWERS: QueuesVisit = queues_below::queues_drawers(below::drawers); }
 
 /// The lab.
 #[component]
 pub fn QueuesLab() -> Html {
-    let visit = use_visit(&PROMISES, &DRAWERS);
-    let QueuesConfig { at, promise, .. } = visit.session.config;
-    let (paced, is_narrow) = (visit.session.config.paced(), visit.is_narrow);
+    let stage = use_stage([words::STAGE, words::BESIDE], &PROMISES, &DRAWERS);
+    let QueuesConfig { at, promise, .. } = stage.session.config;
+    let (paced, is_narrow) = (stage.session.config.paced(), stage.frame.room.is_narrow);
     let work = use_work(paced, || Some(Working::new(paced)));
     let setup = paced.setup;
     let curve = use_work(Setup { busy_percent: 0, ..setup }, || IS_LIVE.then(|| Sampling::new(setup)));
-    let Some(run) = work.output.clone() else { return visit.waiting(&work.progress, &WORK) };
+    let bar = work::bar(&work.progress, &WORK);
+    let Some(run) = work.output.clone() else { return stage.waiting(bar) };
     let draw = {
         let run = run.clone();
         Callback::from(move |now| drawn(&run, now, promise, is_narrow))
     };
-    visit.page(Shown {
+    stage.view(QueuePicture {
         run: run.clone(),
         setup: &run.setup,
         name: Rc::as_ptr(&run) as usize,
@@ -46,13 +47,11 @@ pub fn QueuesLab() -> Html {
         at,
         draw,
         outcome: words::outcome(&run),
-        fingerprint: run.outcome.fingerprint_text(),
+        fingerprint: &|| run.outcome.fingerprint_text(),
         is_settled: work.is_settled,
-        progress: &work.progress,
-        work: &WORK,
-        names: [words::STAGE, words::BESIDE],
+        bar,
         chosen: &["busy", "n", "line"],
-        below: by_load(&run, curve.output.as_deref(), is_narrow),
+        under: by_load(&run, curve.output.as_deref(), is_narrow),
     })
 }
 

@@ -15,18 +15,14 @@ use super::run::{self, Exact};
 use super::sampling::use_samples;
 use super::settings::QuorumConfig;
 use super::words;
-use crate::content;
 use crate::experiment::breaker::goal::challenges;
 use crate::experiment::breaker::{Quest, breakable_promises, search};
 use crate::experiment::scene::Scene;
-use crate::experiment::script::Scripted;
-use crate::kit::drawers::drawer;
+use crate::experiment::words as said;
+use crate::kit::drawers::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
 use crate::kit::later::later;
-use crate::kit::setting::Config;
-use crate::ui::challenges::CHALLENGES;
 use crate::ui::desk::{Offer, Offers};
 use crate::ui::panel::{nothing, panel};
-use crate::ui::still::Still;
 use crate::values::ours;
 
 later! { static SEARCH: Quest<QuorumConfig> = quorum_search::quorum_search(look); }
@@ -40,6 +36,17 @@ pub fn promises(scene: &Scene<QuorumConfig>) -> Html {
 fn look(quest: &Quest<QuorumConfig>) -> Html {
     search(quest, run::question(quest.scene.config(), quest.property))
 }
+
+static PANELS: Panels<Figures> = Panels {
+    drawers: &[
+        challenges_drawer(marked),
+        drawer("drawer-figures", words::STALENESS, panels),
+        drawer(SETTINGS_DRAWER, said::SETTINGS, settings),
+    ],
+    report: |Figures { scene, exact, .. }| {
+        words::report(scene.config(), exact, &scene.systems[0].experiment, run::sampled(scene.config()).as_ref())
+    },
+};
 
 /// All that the lab offers.
 pub fn drawers(scene: &Scene<QuorumConfig>) -> Html {
@@ -73,29 +80,19 @@ fn Drawers(DrawersProps { scene }: &DrawersProps) -> Html {
     let sampled = use_samples(scene.config());
     let stamp = use_mut_ref(String::new);
     if sampled.is_settled || stamp.borrow().is_empty() {
-        let query = scene.config().timeless().to_query();
-        let (is_narrow, has_lessons) = (scene.room.is_narrow, content::lessons(super::LAB.id).is_some());
-        *stamp.borrow_mut() = format!("{query} {} {is_narrow} {has_lessons}", sampled.evaluated.is_some());
+        *stamp.borrow_mut() = format!("{} {}", scene.session.stamp(), sampled.evaluated.is_some());
     }
     let stamp = stamp.borrow().clone();
     let exact = Rc::new(Exact::of(scene.config()));
     let figures = Figures { scene: scene.clone(), exact, sampled: sampled.evaluated };
-    let still = |view: fn(&Figures) -> Html| {
-        let figures = figures.clone();
-        html! { <Still stamp={stamp.clone()} view={Callback::from(move |()| view(&figures))} /> }
-    };
-    let own = vec![
-        drawer("drawer-challenges", CHALLENGES, still(marked)),
-        drawer("drawer-figures", words::STALENESS, still(panels)),
-    ];
-    scene.drawers(own, still(settings), take_along(scene))
+    scene.drawers_of(figures, &PANELS, &stamp)
 }
 
 fn panels(Figures { scene, exact, sampled }: &Figures) -> Html {
     let (session, sampled) = (&scene.session, sampled.as_deref());
     html! {
         <div class="panels">
-            <div class="column">{ staleness(session, exact, sampled, scene.room.is_narrow) }</div>
+            <div class="column">{ staleness(session, exact, sampled, scene.frame.room.is_narrow) }</div>
             <div class="column">
                 { panel("overlaps", words::OVERLAP, vec![overlap(&session.config, exact)]) }
                 { latencies(sampled) }
@@ -107,12 +104,6 @@ fn panels(Figures { scene, exact, sampled }: &Figures) -> Html {
 
 fn settings(Figures { scene, .. }: &Figures) -> Html {
     html! { <div class="panels">{ replication(&scene.session) }{ network(&scene.session) }</div> }
-}
-
-/// The link and the report, to be taken along.
-fn take_along(scene: &Scene<QuorumConfig>) -> Html {
-    let (config, experiment) = (scene.config().clone(), scene.systems[0].experiment.clone());
-    scene.take(move || words::report(&config, &Exact::of(&config), &experiment, run::sampled(&config).as_ref()))
 }
 
 fn marked(Figures { scene, exact, sampled }: &Figures) -> Html {
@@ -131,5 +122,9 @@ pub fn deeds(scene: &Scene<QuorumConfig>) -> Html {
         Offer { label: words::WRITE, key, action: None },
         Offer { label: words::READ, key, action: Some(Command::Read) },
     ];
-    scene.deeds(&Offers { asks: &asks, slow: Tick(20_000), skew_us: Some(-50_000) }, scene.room.picture(), nothing())
+    scene.deeds(
+        &Offers { asks: &asks, slow: Tick(20_000), skew_us: Some(-50_000) },
+        scene.frame.room.picture(),
+        nothing(),
+    )
 }

@@ -16,10 +16,11 @@ use crate::experiment::breaker::{Quest, breakable_promises, search};
 use crate::experiment::scene::Scene;
 use crate::experiment::script::Scripted;
 use crate::experiment::stage;
-use crate::kit::drawers::drawer;
+use crate::experiment::words as said;
+use crate::kit::drawers::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
 use crate::kit::fields::fields;
 use crate::kit::later::later;
-use crate::ui::challenges::{CHALLENGES, challenges};
+use crate::ui::challenges::challenges;
 use crate::ui::cluster::place_in;
 use crate::ui::desk::{Offer, Offers, Selected};
 use crate::ui::panel::{button, hint, nothing, once_running, panel};
@@ -46,11 +47,15 @@ pub fn trials(scene: &Shown) -> Html {
     once_running(|| html! { <Runs {session} /> })
 }
 
+static PANELS: Panels<Shown> = Panels {
+    drawers: &[challenges_drawer(marked), drawer(SETTINGS_DRAWER, said::SETTINGS, settings)],
+    report: |scene| words::report(scene.config(), &scene.systems[0].experiment),
+};
+
 /// All that the lab offers.
 pub fn drawers(scene: &Shown) -> Html {
     run::judge(&scene.systems[0].experiment);
-    let own = vec![drawer("drawer-challenges", CHALLENGES, scene.late(".panel.challenges", false, marked))];
-    scene.drawers(own, scene.late(".panel.elections", false, settings), take_along(scene))
+    scene.drawers(scene.clone(), &PANELS)
 }
 
 /// What is chosen less often.
@@ -65,12 +70,6 @@ fn settings(scene: &Shown) -> Html {
             ]) }
         </div>
     }
-}
-
-/// The link and the report, to be taken along.
-fn take_along(scene: &Shown) -> Html {
-    let (config, experiment) = (scene.config().clone(), scene.systems[0].experiment.clone());
-    scene.take(move || words::report(&config, &experiment))
 }
 
 fn marked(scene: &Shown) -> Html {
@@ -92,7 +91,7 @@ pub fn deeds(scene: &Shown) -> Html {
         return nothing();
     }
     let moment = Moment::at(scene.config(), at);
-    let layout = layout(&moment, scene.room.is_narrow);
+    let layout = layout(&moment, scene.frame.room.is_narrow);
     let may_stand = |replica: u8| moment.servers.get(usize::from(replica)).is_some_and(Server::may_stand);
     let stand = match chosen {
         Some(Selected::Replica(replica)) if may_stand(replica) => stand(scene, replica),

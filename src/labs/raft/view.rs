@@ -12,6 +12,7 @@ use crate::experiment::kinds::RAFT;
 use crate::experiment::scene::{Scene, System, Visit, use_run, use_scene};
 use crate::experiment::script::Scripted;
 use crate::kit::fields::fields;
+use crate::kit::frame::Page;
 use crate::kit::later::{later, use_later};
 use crate::kit::session::Session;
 use crate::living;
@@ -50,22 +51,20 @@ fn Staged(Visit { session }: &Visit<RaftConfig>) -> Html {
     let (trials, drawers) = (use_later(&TRIALS), use_later(&DRAWERS));
     let pictures = html! { <>{ stage(&scene, deeds.of(&scene)) }{ trials.of(&scene) }</> };
     let chosen = scene.still("beside", |scene| fields(&scene.session, "rules", RULES));
-    let parts = html! {
-        <>
-            <div class="bench">
-                { scene.stage(words::STAGE, pictures) }
-                { scene.beside(words::RULES, chosen, promises.of(&scene)) }
-            </div>
-            { drawers.of(&scene) }
-        </>
-    };
-    scene.page("raft", parts)
+    scene.view(Page {
+        class: "simulated raft",
+        names: [words::STAGE, words::RULES],
+        stage: pictures,
+        controls: html! { <>{ chosen }{ promises.of(&scene) }</> },
+        below: drawers.of(&scene),
+        ..Page::default()
+    })
 }
 
 /// The picture with its messages, where things can be chosen by click, and the menu of what was chosen.
 fn stage(scene: &Shown, menu: Html) -> Html {
     let (playhead, system) = (&scene.playhead, &scene.systems[0]);
-    let (desk, is_tall) = (scene.desk(system), scene.room.is_narrow);
+    let (desk, is_tall) = (scene.desk(system), scene.frame.room.is_narrow);
     let moment = Moment::at(scene.config(), playhead.at);
     let layout = layout(&moment, is_tall);
     let System { film, kinds, sites, name, .. } = system;

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::below::{self, Below};
+use super::below::{self, RebalancingVisit};
 use super::controls::{deeds, settings};
 use super::panels::compared;
 use super::photos::photos;
@@ -13,21 +13,15 @@ use super::run::{self, Compare, Run};
 use super::sampling::use_curves;
 use super::settings::{Kind, RebalancingConfig};
 use super::words;
-use crate::kit::drawers::{CHALLENGES_DRAWER, opening, use_open};
-use crate::kit::fields::{field, undo_keys};
+use crate::kit::drawers::CHALLENGES_DRAWER;
+use crate::kit::fields::field;
+use crate::kit::frame::{Page, unfinished, use_first_picture, use_frame};
 use crate::kit::later::{later, use_later};
 use crate::kit::session::{Session, use_session};
 use crate::kit::story::use_story;
-use crate::kit::unfinished::{unfinished, use_first_picture};
-use crate::loading::use_lessons;
-use crate::site::use_site;
 use crate::ui::cell_map;
-use crate::ui::narrow::use_room;
-use crate::ui::notice::link_notes;
 use crate::ui::panel::{nothing, once_running};
-use crate::ui::predictions::PICTURE_ID;
 use crate::ui::ring::{Ring, ring};
-use crate::ui::take::{Said, trace_note};
 use crate::work::{self, Work, use_work};
 
 /// What the bar of the work says.
@@ -36,55 +30,46 @@ const WORK: work::Words =
 
 type Rebalancing = Session<RebalancingConfig>;
 
-later! { static DRAWERS: Below = rebalancing_below::rebalancing_drawers(below::drawers); }
+later! { static DRAWERS: RebalancingVisit = rebalancing_below::rebalancing_drawers(below::drawers); }
 
 /// The lab.
 #[component]
 pub fn RebalancingLab() -> Html {
     let session = use_session::<RebalancingConfig>();
-    let said = use_state(Said::default);
-    let waiting = use_lessons(super::LAB.id);
-    let site = use_site();
     let config = &session.config;
     let work = use_work(config.scenario(), || Some(Compare::new(config)));
     let curves = use_curves(config);
-    let (story, open) = (use_story(&session), use_open());
-    let (room, drawers) = (use_room(), use_later(&DRAWERS));
+    let story = use_story(&session);
+    let (frame, drawers) = (use_frame(super::LAB.id), use_later(&DRAWERS));
     // Until the new run is there, everything shown belongs to the old one.
     let shown = work.output.as_ref().map(|run| if work.is_settled { config.clone() } else { run.shown_as(config) });
     let both = work.output.clone().zip(shown);
     let cause = both.as_ref().map(|(run, of)| (Rc::as_ptr(run) as usize, of.kind, of.at, of.key.clone()));
     let scene = use_memo(cause, |_| both.as_ref().map(|(run, shown)| Scene::of(shown, run)));
-    let (first, on_end) = (use_first_picture(), opening(&open, CHALLENGES_DRAWER));
+    let first = use_first_picture();
+    let story = story.view(&session, None, frame.opening(CHALLENGES_DRAWER));
+    let page = Page { class: "rebalancing", names: [words::STAGE, words::SETTINGS], story, ..Page::default() };
     let (Some((run, shown)), Some(scene)) = (both, &*scene) else {
-        let told = story.view(&session, None, on_end);
-        return unfinished("rebalancing", first, told, work::bar(&work.progress, &WORK));
+        return frame.view(&session, Page { stage: unfinished(first, work::bar(&work.progress, &WORK)), ..page });
     };
-    let below = Below {
+    let visit = RebalancingVisit {
         session: session.clone(),
         shown: shown.clone(),
         run: run.clone(),
         curves: curves.output.clone(),
-        is_narrow: room.is_narrow,
-        open,
-        waiting,
-        site,
-        said,
+        frame: frame.clone(),
     };
-    html! {
-        <div class="rebalancing" onkeydown={undo_keys(&session)}>
-            { link_notes(&session.notes) }
-            { trace_note(config.trace.as_deref().filter(|_| work.is_settled), || run.fingerprint()) }
-            <div class="bench">
-                { stage(&session, &shown, &run, scene, &work, room.is_narrow) }
-                <section class="beside" aria-label={words::SETTINGS}>
-                    { story.view(&session, None, on_end) }
-                    { settings(&session) }
-                </section>
-            </div>
-            { drawers.of(&below) }
-        </div>
-    }
+    let stage = stage(&session, &shown, &run, scene, &work, frame.room.is_narrow);
+    let controls = settings(&session);
+    let page = Page {
+        fingerprint: Some(&|| run.fingerprint()),
+        is_behind: !work.is_settled,
+        stage,
+        controls,
+        below: drawers.of(&visit),
+        ..page
+    };
+    frame.view(&session, page)
 }
 
 /// What moves, drawn and told, and what can be done.
@@ -102,7 +87,7 @@ fn stage(
     };
     let [figure, rest] = words::outcome(run.side(shown.kind), shown.at);
     html! {
-        <section id={PICTURE_ID} class="stage" aria-label={words::STAGE}>
+        <>
             { photos(shown, run, is_narrow) }
             <div class={classes!("scene", (!work.is_settled && work.progress.is_slow).then_some("stale"))}>
                 { drawn(session, shown, run, scene) }
@@ -115,7 +100,7 @@ fn stage(
                 </div>
                 { asked(session, shown, scene.owners) }
             </div>
-        </section>
+        </>
     }
 }
 

@@ -8,61 +8,56 @@ use yew::prelude::*;
 use super::drawing::drawing;
 use super::settings::LogConfig;
 use super::{run, words};
-use crate::experiment::words as said;
-use crate::kit::drawers::{PREDICTIONS_DRAWER, drawer, drawers, opening, use_open};
-use crate::kit::fields::{field, session_tools, undo_keys};
+use crate::kit::drawers::{PREDICTIONS_DRAWER, Panels, drawer};
+use crate::kit::fields::{field, session_tools};
+use crate::kit::frame::{Page, use_frame};
 use crate::kit::session::{Session, use_session};
 use crate::kit::setting::Config;
 use crate::kit::story::use_story;
-use crate::loading::use_lessons;
-use crate::site::use_site;
-use crate::ui::narrow::use_room;
-use crate::ui::notice::link_notes;
 use crate::ui::panel::select;
-use crate::ui::predictions::{PICTURE_ID, PREDICT_FIRST, Predictions};
 use crate::ui::table::{Row, head, table, text};
-use crate::ui::take::{Said, take, trace_note};
 use crate::ui::text_field::{Given, Read, TextField, sentence};
 use crate::values::ours;
+
+static PANELS: Panels<LogConfig> = Panels {
+    drawers: &[drawer(
+        "drawer-twin",
+        words::TWIN,
+        |of| html! { <div class="panels">{ twin(&run::outcome(of)) }</div> },
+    )],
+    report: |of| words::report(of, &run::outcome(of)),
+};
 
 /// The lab.
 #[component]
 pub fn ReplicationLogLab() -> Html {
     let session = use_session::<LogConfig>();
-    let waiting = use_lessons(super::LAB.id);
-    let copied = use_state(Said::default);
-    let site = use_site();
-    let room = use_room();
-    let (story, open) = (use_story(&session), use_open());
+    let (frame, story) = (use_frame(super::LAB.id), use_story(&session));
     let outcome = run::outcome(&session.config);
-    let query = {
-        let config = session.config.clone();
-        move || config.to_signed_query(&run::fingerprint(&run::outcome(&config)))
+    let link = |config: &LogConfig| config.to_signed_query(&run::fingerprint(&run::outcome(config)));
+    let stage = html! {
+        <>
+            <div class="squared">{ drawing(&outcome, frame.room.is_narrow) }</div>
+            { lines(words::differences(&outcome)) }
+        </>
     };
-    let config = session.config.clone();
-    let report = move || words::report(&config, &run::outcome(&config));
-    html! {
-        <div class="replication-log" onkeydown={undo_keys(&session)}>
-            { link_notes(&session.notes) }
-            { trace_note(session.config.trace.as_deref(), || run::fingerprint(&outcome)) }
-            <div class="bench">
-                <section id={PICTURE_ID} class="stage" aria-label={words::STAGE}>
-                    <div class="squared">{ drawing(&outcome, room.is_narrow) }</div>
-                    { lines(words::differences(&outcome)) }
-                </section>
-                <section class="beside" aria-label={words::SETTINGS}>
-                    { story.view(&session, None, opening(&open, PREDICTIONS_DRAWER)) }
-                    { settings(&session) }
-                    <div class="tools">{ session_tools(&session, words::RESET) }</div>
-                </section>
-            </div>
-            { drawers(&open, vec![
-                drawer(PREDICTIONS_DRAWER, PREDICT_FIRST, html! { <Predictions lab={super::LAB.id} {waiting} /> }),
-                drawer("drawer-twin", words::TWIN, html! { <div class="panels">{ twin(&outcome) }</div> }),
-                drawer("drawer-share", said::SHARE, take(super::LAB.id, query, report, &site, &copied)),
-            ]) }
-        </div>
-    }
+    let controls = html! {
+        <>
+            { settings(&session) }
+            <div class="tools">{ session_tools(&session, words::RESET) }</div>
+        </>
+    };
+    let page = Page {
+        class: "replication-log",
+        names: [words::STAGE, words::SETTINGS],
+        story: story.view(&session, None, frame.opening(PREDICTIONS_DRAWER)),
+        fingerprint: Some(&|| run::fingerprint(&outcome)),
+        stage,
+        controls,
+        below: frame.drawers(&session.config, &PANELS, &session.stamp(), link),
+        ..Page::default()
+    };
+    frame.view(&session, page)
 }
 
 /// What the picture shows, as lists and tables.

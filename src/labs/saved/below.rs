@@ -11,20 +11,16 @@ use super::challenge::condition;
 use super::settings::SavedConfig;
 use super::{fingerprint, words};
 use crate::content::Inline;
-use crate::experiment::words as labels;
-use crate::kit::drawers::{self as kit, CHALLENGES_DRAWER, Open, PREDICTIONS_DRAWER, drawer, predictions};
+use crate::kit::drawers::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
 use crate::kit::fields::{fields, session_tools};
+use crate::kit::frame::Frame;
 use crate::kit::session::Session;
 use crate::kit::setting::Config;
-use crate::promise::signed;
-use crate::site::Site;
-use crate::ui::challenges::{CHALLENGES, challenges};
+use crate::ui::challenges::challenges;
 use crate::ui::number::fixed;
 use crate::ui::ordering::movable;
 use crate::ui::panel::{hint, nothing, panel, paragraph};
-use crate::ui::predictions::PREDICT_FIRST;
 use crate::ui::table::{head, row, table};
-use crate::ui::take::{Said, take};
 
 /// The drawer with the disks of the chosen row.
 pub const DISKS_DRAWER: &str = "drawer-disks";
@@ -36,35 +32,34 @@ const N_PLAYED: u32 = 10_000;
 /// Where a power cut loses very many changes, fewer of them tell as much, and each costs more.
 const N_CHANGES_MAX: u32 = 1_000_000;
 
-/// What the panels below the picture are made from.
-pub struct Below {
+/// What the drawers are made from.
+#[derive(Clone)]
+pub struct SavedVisit {
     pub session: Session<SavedConfig>,
     pub cuts: Rc<Vec<Cut>>,
     /// Hears which row's disks are to be listed.
     pub on_choose: Callback<usize>,
-    pub open: Open,
-    /// What stands in the place of lessons that are not there yet.
-    pub waiting: AttrValue,
-    pub site: Site,
-    /// What was said of what was copied.
-    pub said: UseStateHandle<Said>,
+    pub frame: Frame,
 }
 
+static PANELS: Panels<SavedVisit> = Panels {
+    drawers: &[
+        drawer("drawer-program", words::STEPS, |of| program(&of.session)),
+        challenges_drawer(|of| {
+            challenges(super::LAB.id, |name, value| condition(name, value, &of.session.config, &of.cuts))
+        }),
+        drawer(DISKS_DRAWER, words::DISKS, |of| disks(of, &of.session.config.plan())),
+        drawer(FIGURES_DRAWER, words::FIGURES, |of| figures(&of.session, of.frame.has_open(FIGURES_DRAWER))),
+        drawer(SETTINGS_DRAWER, words::SETTINGS, |of| settings(&of.session)),
+    ],
+    report: |of| words::report(&of.session.config, &of.cuts),
+};
+
 /// All that the lab offers.
-pub fn drawers(of: &Below) -> Html {
-    let Below { session, cuts, open, .. } = of;
-    let config = &session.config;
-    let marked = challenges(super::LAB.id, |name, value| condition(name, value, config, cuts));
-    let all = vec![
-        drawer(PREDICTIONS_DRAWER, PREDICT_FIRST, predictions(super::LAB.id, &of.waiting)),
-        drawer("drawer-program", words::STEPS, program(session)),
-        drawer(CHALLENGES_DRAWER, CHALLENGES, marked),
-        drawer(DISKS_DRAWER, words::DISKS, disks(of, &config.plan())),
-        drawer(FIGURES_DRAWER, words::FIGURES, figures(session, **open == Some(FIGURES_DRAWER))),
-        drawer("drawer-settings", words::SETTINGS, settings(session)),
-        drawer("drawer-share", labels::SHARE, take_along(of)),
-    ];
-    kit::drawers(open, all)
+pub fn drawers(of: &SavedVisit) -> Html {
+    of.frame.drawers(of, &PANELS, &of.session.stamp(), |of| {
+        of.session.config.to_signed_query(&fingerprint(&of.session.config.plan(), &of.cuts))
+    })
 }
 
 /// The steps, to be put in order. Those below the end are left out.
@@ -82,7 +77,7 @@ fn program(session: &Session<SavedConfig>) -> Html {
 }
 
 /// The rows as buttons, and the disks of the chosen one.
-fn disks(of: &Below, plan: &Plan) -> Html {
+fn disks(of: &SavedVisit, plan: &Plan) -> Html {
     let chosen = usize::from(of.session.config.row).min(of.cuts.len().saturating_sub(1));
     let button = |(at, cut): (usize, &Cut)| {
         let on_choose = of.on_choose.clone();
@@ -151,13 +146,4 @@ fn settings(session: &Session<SavedConfig>) -> Html {
             <p class="tools">{ session_tools(session, words::RESET) }</p>
         </div>
     }
-}
-
-fn take_along(of: &Below) -> Html {
-    let (config, cuts) = (of.session.config.clone(), of.cuts.clone());
-    let query = {
-        let (config, cuts) = (config.clone(), cuts.clone());
-        move || SavedConfig { trace: Some(signed(&fingerprint(&config.plan(), &cuts))), ..config.clone() }.to_query()
-    };
-    take(super::LAB.id, query, move || words::report(&config, &cuts), &of.site, &of.said)
 }

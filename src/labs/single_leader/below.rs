@@ -13,9 +13,9 @@ use super::{run, words};
 use crate::experiment::breaker::goal::challenges;
 use crate::experiment::breaker::{Quest, breakable_promises, search};
 use crate::experiment::scene::Scene;
-use crate::kit::drawers::drawer;
+use crate::experiment::words as said;
+use crate::kit::drawers::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer, moving_drawer};
 use crate::kit::later::later;
-use crate::ui::challenges::CHALLENGES;
 use crate::ui::desk::{Offer, Offers};
 use crate::ui::panel::{nothing, once_running};
 use crate::values::ours;
@@ -35,16 +35,22 @@ fn look(quest: &Quest<LeaderConfig>) -> Html {
     search(quest, run::question(quest.scene.config(), quest.property))
 }
 
+static PANELS: Panels<Shown> = Panels {
+    drawers: &[
+        challenges_drawer(marked),
+        moving_drawer("drawer-logs", words::LOGS, |scene| {
+            once_running(|| log_panel(scene.config(), scene.playhead.at))
+        }),
+        drawer("drawer-costs", words::COSTS, |scene| once_running(|| costs(scene))),
+        drawer(SETTINGS_DRAWER, said::SETTINGS, settings),
+    ],
+    report: |scene| words::report(scene.config(), &scene.systems[0].experiment),
+};
+
 /// All that the lab offers.
 pub fn drawers(scene: &Shown) -> Html {
     run::judge(&scene.systems[0].experiment);
-    let logs = once_running(|| scene.late(".panel.logs", true, |scene| log_panel(scene.config(), scene.playhead.at)));
-    let own = vec![
-        drawer("drawer-challenges", CHALLENGES, scene.late(".panel.challenges", false, marked)),
-        drawer("drawer-logs", words::LOGS, logs),
-        drawer("drawer-costs", words::COSTS, once_running(|| scene.late(".panel.costs", false, costs))),
-    ];
-    scene.drawers(own, scene.late(".panel.reading", false, settings), take_along(scene))
+    scene.drawers(scene.clone(), &PANELS)
 }
 
 /// What is chosen less often.
@@ -61,12 +67,6 @@ fn costs(scene: &Shown) -> Html {
     failover_panel(scene.config(), &scene.systems[0].experiment)
 }
 
-/// The link and the report, to be taken along.
-fn take_along(scene: &Shown) -> Html {
-    let (config, experiment) = (scene.config().clone(), scene.systems[0].experiment.clone());
-    scene.take(move || words::report(&config, &experiment))
-}
-
 fn marked(scene: &Shown) -> Html {
     challenges(scene, &SEARCH, |scene, name, value| {
         condition(name, value, scene.config(), &scene.systems[0].experiment)
@@ -80,5 +80,5 @@ pub fn deeds(scene: &Shown) -> Html {
         Offer { label: words::WRITE, key, action: None },
         Offer { label: words::READ, key, action: Some(Command::Read) },
     ];
-    scene.deeds(&Offers { asks: &asks, slow: Tick(20_000), skew_us: None }, scene.room.picture(), nothing())
+    scene.deeds(&Offers { asks: &asks, slow: Tick(20_000), skew_us: None }, scene.frame.room.picture(), nothing())
 }

@@ -9,11 +9,11 @@ use super::challenge::condition;
 use super::cures::{CURES, Trials, crowds};
 use super::settings::StormConfig;
 use super::words;
-use crate::kit::drawers::{CHALLENGES_DRAWER, drawer};
+use crate::kit::drawers::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
 use crate::kit::fields::fields;
-use crate::kit::film_page::{self, LOG, RESULTS, SETTINGS};
+use crate::kit::film_stage::{FilmVisit, LOG, RESULTS, SETTINGS};
 use crate::kit::session::Session;
-use crate::ui::challenges::{CHALLENGES, challenges};
+use crate::ui::challenges::challenges;
 use crate::ui::panel::{button, hint, once_running, panel};
 use crate::ui::table::{Row, head, row, table};
 use crate::ui::verdicts::folded_verdicts;
@@ -35,34 +35,41 @@ pub struct Run {
 }
 
 /// What the parts below and beside the picture are made from.
-pub type Below = film_page::Below<Run>;
+pub type StormVisit = FilmVisit<Run>;
 
 /// What the run promised, in a line that unfolds.
-pub fn promises(of: &Below) -> Html {
-    of.still("promises", |Below { run, page }| {
-        folded_verdicts(&words::verdicts(&run.settings, &run.outcome), &page.playhead)
+pub fn promises(of: &StormVisit) -> Html {
+    of.still(|StormVisit { run, stage }| {
+        folded_verdicts(&words::verdicts(&run.settings, &run.outcome), &stage.playhead)
     })
 }
 
+static PANELS: Panels<StormVisit> = Panels {
+    drawers: &[
+        drawer(CURES_DRAWER, words::CURES, cures),
+        challenges_drawer(marked),
+        drawer("drawer-results", RESULTS, results),
+        drawer("drawer-log", LOG, |of| of.stage.log(words::time)),
+        drawer(SETTINGS_DRAWER, SETTINGS, |of| once_running(|| settings(&of.run.session))),
+    ],
+    report: |of| words::report(&of.run.settings, &of.run.outcome),
+};
+
 /// All that the lab offers.
-pub fn drawers(of: &Below) -> Html {
-    let Run { session, settings: base, outcome } = of.run.clone();
-    let is_open = of.page.has_open(CURES_DRAWER);
-    let own = vec![
-        drawer(CURES_DRAWER, words::CURES, once_running(|| html! { <Cures {session} {base} {is_open} /> })),
-        drawer(CHALLENGES_DRAWER, CHALLENGES, of.still("challenges", marked)),
-        drawer("drawer-results", RESULTS, of.still("results", results)),
-        drawer("drawer-log", LOG, of.still("log", |of| of.page.log(words::time))),
-        drawer("drawer-settings", SETTINGS, of.still("settings", |of| once_running(|| settings(&of.run.session)))),
-    ];
-    of.page.drawers(own, Rc::new(move || words::report(&base, &outcome)))
+pub fn drawers(of: &StormVisit) -> Html {
+    of.drawers(&PANELS)
 }
 
-fn marked(Below { run, .. }: &Below) -> Html {
+fn cures(StormVisit { run, stage }: &StormVisit) -> Html {
+    let is_open = stage.frame.has_open(CURES_DRAWER);
+    once_running(|| html! { <Cures session={run.session.clone()} base={run.settings} {is_open} /> })
+}
+
+fn marked(StormVisit { run, .. }: &StormVisit) -> Html {
     challenges(super::LAB.id, |name, value| condition(name, value, &run.settings, &run.outcome))
 }
 
-fn results(Below { run, .. }: &Below) -> Html {
+fn results(StormVisit { run, .. }: &StormVisit) -> Html {
     let rows = words::results(&run.settings, &run.outcome).into_iter().map(|[name, result]| row(name, vec![result]));
     panel("results", RESULTS, vec![table(RESULTS, &head(&words::RESULTS_HEAD), rows.collect())])
 }

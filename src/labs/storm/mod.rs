@@ -16,7 +16,7 @@ mod words;
 
 use super::{Exhibit, Report, Shown};
 use crate::content::{self, Lab};
-use crate::kit::film_page;
+use crate::kit::film_stage;
 use crate::kit::later::later;
 use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
@@ -51,11 +51,11 @@ fn still(shown: &Shown) -> Html {
 /// What can be hidden: the parts of the page by their class, each with its heading.
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
-    ("beside", film_page::SETTINGS),
+    ("beside", film_stage::SETTINGS),
     ("cures", words::CURES),
     ("crowd", words::CROWD),
-    ("results", film_page::RESULTS),
-    ("log-panel", film_page::LOG),
+    ("results", film_stage::RESULTS),
+    ("log-panel", film_stage::LOG),
     ("callers", words::CALLERS),
     ("service", words::SERVICE),
     ("trouble-settings", words::OUTAGE_TITLE),

@@ -5,25 +5,26 @@ use std::rc::Rc;
 use faultline_model::requests::{Outcome, Run, Settings};
 use yew::prelude::*;
 
-use super::below::{self, Below};
+use super::below::{self, StormVisit};
 use super::drawing::Drawing;
 use super::run::{film, outcome};
 use super::settings::{AT, StormConfig};
 use super::words;
-use crate::kit::film_page::{self, Plan, use_visit};
+use crate::kit::film_stage::{FilmParts, Plan, use_stage};
 use crate::kit::later::{later, use_later};
 use crate::kit::session::{Session, use_session};
 use crate::ui::film::Film;
 use crate::ui::narrow::{Room, use_room};
 use crate::work::{self, use_work};
 
-static PLAN: Plan<StormConfig> = Plan { at: AT, chosen: &["queue", "load"], on_end: below::CURES_DRAWER };
+static PLAN: Plan<StormConfig> =
+    Plan { class: "simulated storm", at: AT, chosen: &["queue", "load"], on_end: below::CURES_DRAWER };
 
 const WORK: work::Words =
     work::Words { doing: words::DOING, stopped: words::STOPPED, stop: words::STOP, go_on: words::GO_ON };
 
-later! { static PROMISES: Below = storm_below::storm_promises(below::promises); }
-later! { static DRAWERS: Below = storm_below::storm_drawers(below::drawers); }
+later! { static PROMISES: StormVisit = storm_below::storm_promises(below::promises); }
+later! { static DRAWERS: StormVisit = storm_below::storm_drawers(below::drawers); }
 
 /// The lab: its settings, and the run that is worked out for them.
 #[component]
@@ -55,21 +56,21 @@ struct PageProps {
 #[component]
 fn Page(PageProps { session, shown, progress, is_settled }: &PageProps) -> Html {
     let (promises, drawers) = (use_later(&PROMISES), use_later(&DRAWERS));
-    let visit = use_visit(session, &shown.film, &PLAN);
-    let playhead = &visit.page.playhead;
+    let stage = use_stage(session, &shown.film, &PLAN);
+    let playhead = &stage.playhead;
     // Before that, nobody can know whether the service comes back.
     let judged_at = (shown.settings.trouble_end() + words::SOON).min(shown.settings.end);
     let run = below::Run { session: session.clone(), settings: shown.settings, outcome: shown.outcome.clone() };
-    let below = Below { run, page: visit.page.clone() };
-    let shown = film_page::Shown {
+    let visit = StormVisit { run, stage: stage.clone() };
+    let parts = FilmParts {
         picture: shown.drawing.at(playhead.at, Some(playhead)),
         work: progress.clone(),
         is_settled: *is_settled,
-        promises: promises.of(&below),
+        promises: promises.of(&visit),
         is_judged: playhead.at >= judged_at,
-        drawers: drawers.of(&below),
+        drawers: drawers.of(&visit),
     };
-    visit.view(shown)
+    stage.view(&visit.run.session, &PLAN, parts)
 }
 
 /// A run that remembers what it is the run of.

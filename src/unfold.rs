@@ -11,7 +11,7 @@
 use yew::prelude::*;
 
 use crate::content::{self, Lab, Topic};
-use crate::labs::{EXHIBITS, Shown};
+use crate::labs::{EXHIBITS, PictureQuery};
 use crate::render::render;
 use crate::route::Route;
 use crate::snippet::Embedding;
@@ -148,7 +148,7 @@ struct StillProps {
 #[component]
 fn Still(props: &StillProps) -> Html {
     let exhibit = EXHIBITS.iter().find(|exhibit| exhibit.lab.id == props.lab);
-    exhibit.map(|exhibit| (exhibit.picture)(&Shown::default())).unwrap_or_default()
+    exhibit.map(|exhibit| (exhibit.picture)(&PictureQuery::default())).unwrap_or_default()
 }
 
 #[cfg(test)]

@@ -41,35 +41,35 @@ impl Account {
         let knowledge = Knowledge::of(&done.trace);
         let mut account = Account::without_conflicts(Experiment::after(protocol, done, n_homes).united(is_united));
         let Account { experiment, .. } = &account;
-        let told = &*experiment.told;
+        let recording = &*experiment.recording;
         let lost = lost(experiment);
         let conflict = |(first, second): (OpId, OpId)| {
-            let key = told.operations()[first.0 as usize].key;
+            let key = recording.operations()[first.0 as usize].key;
             let ending = knowledge.ending((first, second), key, &experiment.replicas, &lost, is_united);
             Conflict { first, second, ending }
         };
         let took_effect = |write: &Operation| {
             // Without its answer, what a write was made from is known only where it is made when it is asked for. In
             // other protocols, it has to be seen by what it did.
-            let is_lost = |other: &OpId| told.operations()[other.0 as usize].key == write.key;
+            let is_lost = |other: &OpId| recording.operations()[other.0 as usize].key == write.key;
             let is_told = P::IS_MADE_WHEN_ASKED || lost.iter().any(is_lost);
             write.outcome.is_done() || is_told && is_served(experiment, write)
         };
-        let conflicts = knowledge.conflicts(told.operations(), &took_effect).into_iter().map(conflict).collect();
+        let conflicts = knowledge.conflicts(recording.operations(), &took_effect).into_iter().map(conflict).collect();
         account.conflicts = conflicts;
         account
     }
 
     /// The same without looking for conflicts: what a page shows first needs none, and who finds them is fetched later.
     pub fn without_conflicts(experiment: Experiment) -> Account {
-        let told = &*experiment.told;
-        let (shares, latency) = (shares(told), Latencies::of(told.operations()));
+        let recording = &*experiment.recording;
+        let (shares, latency) = (shares(recording), Latencies::of(recording.operations()));
         Account { conflicts: Rc::from([]), shares, latency, experiment }
     }
 
     /// The operations, in the order of invocation.
     pub fn operations(&self) -> &[Operation] {
-        self.experiment.told.operations()
+        self.experiment.recording.operations()
     }
 
     /// How many operations ended without an answer.

@@ -60,15 +60,15 @@ pub const MULTI_LEADER: &[Kind] = &[
 /// A leader that a majority has elected (Raft).
 pub const RAFT: &[Kind] = &[
     ask("Forward", Shape::Diamond),
-    ask("Append", Shape::Circle),
+    ask("AppendEntries", Shape::Circle),
     answer("Appended", Shape::Circle),
     answer("Refused", Shape::Circle),
     ask("Heartbeat", Shape::Triangle),
     answer("Heard", Shape::Triangle),
-    ask("Ask", Shape::Hexagon),
+    ask("RequestVote", Shape::Hexagon),
     answer("Vote", Shape::Hexagon),
-    ask("Would", Shape::Star),
-    answer("Sure", Shape::Star),
+    ask("PreVote", Shape::Star),
+    answer("PreVoted", Shape::Star),
 ];
 
 /// Nodes that watch each other (membership).

@@ -26,7 +26,7 @@ use faultline_model::world::{Run, Setup, run, run_until};
 /// What came of a scenario.
 #[derive(Clone)]
 pub struct Experiment {
-    pub told: Rc<dyn Recording>,
+    pub recording: Rc<dyn Recording>,
     /// What each replica holds in the end, and whether it is up.
     pub replicas: Rc<[(Vec<Holding>, bool)]>,
     /// What else the verdicts need.
@@ -58,7 +58,7 @@ impl Experiment {
     pub fn judged_also(&self, more: impl FnOnce() -> Vec<Verdict>) -> &[Verdict] {
         self.verdicts.get_or_init(|| {
             let Basis { origins, awaited, n_homes } = &*self.basis;
-            let mut verdicts = judge_awaiting(&*self.told, origins, &self.replicas, awaited, *n_homes);
+            let mut verdicts = judge_awaiting(&*self.recording, origins, &self.replicas, awaited, *n_homes);
             verdicts.extend(more());
             verdicts
         })
@@ -76,7 +76,7 @@ impl Experiment {
             verdicts.flat_map(|verdict| verdict.violations.iter().map(|violation| (verdict.property, violation)));
         let seen = |(property, violation): (Property, &Violation)| {
             let op = *violation.operations.first()?;
-            let operation = self.told.operations().get(op.0 as usize)?;
+            let operation = self.recording.operations().get(op.0 as usize)?;
             let is_lost = property == Property::NoAckedWriteLost && matches!(operation.action, Command::Write(_));
             Some((op, operation.returned.filter(|_| is_lost).unwrap_or(violation.at)))
         };
@@ -93,8 +93,8 @@ impl Experiment {
         let replicas = done.held(protocol);
         let (origins, awaited) = (done.origins(protocol), protocol.awaited(&done.replicas));
         let basis = Rc::new(Basis { origins, awaited, n_homes: n_homes.into() });
-        let told: Rc<dyn Recording> = Rc::new(done.trace);
-        Experiment { told, replicas: replicas.into(), basis, verdicts: Rc::default(), is_united: false }
+        let recording: Rc<dyn Recording> = Rc::new(done.trace);
+        Experiment { recording, replicas: replicas.into(), basis, verdicts: Rc::default(), is_united: false }
     }
 
     /// The same of a protocol that unites what several writes have made.
@@ -115,7 +115,7 @@ impl Experiment {
     /// The confirmed writes that are not lost, but that nobody can read before servers that are down return.
     pub fn out_of_reach(&self) -> Vec<OpId> {
         let Basis { origins, awaited, .. } = &*self.basis;
-        acked_write_lost::out_of_reach(&Past::of(self.told.operations()), origins, &self.replicas, awaited)
+        acked_write_lost::out_of_reach(&Past::of(self.recording.operations()), origins, &self.replicas, awaited)
     }
 
     /// Whether a confirmed write is lost if the servers that are down never return.
@@ -131,7 +131,7 @@ impl Experiment {
 
 /// A short name of all traces together; of one alone its own.
 pub fn fingerprint<'a>(experiments: impl Iterator<Item = &'a Experiment>) -> String {
-    let mut names: Vec<String> = experiments.map(|experiment| experiment.told.fingerprint()).collect();
+    let mut names: Vec<String> = experiments.map(|experiment| experiment.recording.fingerprint()).collect();
     if names.len() == 1 {
         return names.remove(0);
     }

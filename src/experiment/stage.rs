@@ -35,7 +35,7 @@ pub fn verdict_lines(experiment: &Experiment) -> Vec<VerdictLine> {
 fn standing(experiment: &Experiment, verdict: &Verdict) -> Standing {
     match verdict.finding {
         Finding::Violated => Standing::Broken,
-        _ if !verdict.is_tested(experiment.told.operations()) => Standing::NotTested,
+        _ if !verdict.is_tested(experiment.recording.operations()) => Standing::NotTested,
         Finding::Holds => Standing::Kept,
         Finding::Undecided => Standing::Undecided,
     }
@@ -46,7 +46,7 @@ fn verdict_line(experiment: &Experiment, verdict: &Verdict, remarks: &[(Property
     let sentence = match first {
         Some(first) => {
             let others = words::and_others(verdict.violations.len() - 1);
-            format!("{}{others}.", first.sentence(experiment.told.operations()))
+            format!("{}{others}.", first.sentence(experiment.recording.operations()))
         }
         None if standing == Standing::NotTested => words::untested(verdict.property).to_owned(),
         None => words::promise(verdict.property).to_owned(),
@@ -61,7 +61,7 @@ fn verdict_line(experiment: &Experiment, verdict: &Verdict, remarks: &[(Property
 }
 
 fn answers_all(experiment: &Experiment) -> bool {
-    let Shares { n_asked, n_answered, .. } = shares(&*experiment.told);
+    let Shares { n_asked, n_answered, .. } = shares(&*experiment.recording);
     n_asked == n_answered
 }
 

@@ -43,9 +43,9 @@ pub const AT_LEAST: &str = "at least";
 const SPELLED_OUT_MAX: usize = 5;
 
 /// The property's line in a report.
-pub fn finding(verdict: &Verdict, told: &dyn Recording) -> String {
+pub fn finding(verdict: &Verdict, recording: &dyn Recording) -> String {
     let n = verdict.violations.len();
-    if !verdict.is_tested(told.operations()) {
+    if !verdict.is_tested(recording.operations()) {
         let name = match verdict.property {
             Property::NoAckedWriteLost => "Acknowledged writes lost",
             Property::NoStaleRead => "Stale reads",
@@ -69,7 +69,7 @@ pub fn finding(verdict: &Verdict, told: &dyn Recording) -> String {
         ),
         Property::Converged => format!("Converged: {}", if verdict.is_violated() { "no" } else { "yes" }),
         Property::Available => {
-            let Shares { n_asked, n_answered, .. } = shares(told);
+            let Shares { n_asked, n_answered, .. } = shares(recording);
             format!("Requests answered: {n_answered} of {n_asked}")
         }
         Property::ConsistentPrefix => format!("Consistent prefix: {}", kept(verdict)),
@@ -83,11 +83,11 @@ fn kept(verdict: &Verdict) -> &'static str {
 
 /// The outcome of a run as lines: how many operations, each verdict, and each violation in a sentence.
 pub fn outcome(experiment: &Experiment) -> Vec<String> {
-    let operations = experiment.told.operations();
+    let operations = experiment.recording.operations();
     let n_done = operations.iter().filter(|operation| operation.outcome.is_answer()).count();
     let mut lines = vec![format!("Operations: {}, done {n_done}", operations.len())];
-    lines.extend(super::script::missing(experiment.told.steps(), experiment.told.n_replicas()));
-    lines.extend(experiment.verdicts().iter().map(|verdict| finding(verdict, &*experiment.told)));
+    lines.extend(super::script::missing(experiment.recording.steps(), experiment.recording.n_replicas()));
+    lines.extend(experiment.verdicts().iter().map(|verdict| finding(verdict, &*experiment.recording)));
     lines.extend(remarks(experiment).into_iter().map(|(_, remark)| remark));
     for verdict in experiment.verdicts().iter() {
         let told = verdict.violations.iter().take(SPELLED_OUT_MAX);
@@ -98,7 +98,7 @@ pub fn outcome(experiment: &Experiment) -> Vec<String> {
 
 /// What has to be said beside a verdict, so that nobody takes it for more than it says.
 pub fn remarks(experiment: &Experiment) -> Vec<(Property, String)> {
-    let (operations, mut remarks) = (experiment.told.operations(), Vec::new());
+    let (operations, mut remarks) = (experiment.recording.operations(), Vec::new());
     let out_of_reach = experiment.out_of_reach();
     if !out_of_reach.is_empty() {
         let named: Vec<String> = out_of_reach
@@ -139,7 +139,7 @@ fn witnesses(verdict: &Verdict) -> Vec<OpId> {
 /// The log and what is left, as lines.
 pub fn log(experiment: &Experiment) -> Vec<String> {
     let mut lines = vec!["Log:".to_owned()];
-    lines.extend(experiment.told.story().lines().map(str::to_owned));
+    lines.extend(experiment.recording.story().lines().map(str::to_owned));
     lines.push("Holds at the end:".to_owned());
     for (replica, (holdings, is_up)) in experiment.replicas.iter().enumerate() {
         lines.push(format!(
@@ -148,7 +148,7 @@ pub fn log(experiment: &Experiment) -> Vec<String> {
             holds(holdings, experiment.is_united)
         ));
     }
-    if experiment.told.is_cut_short() {
+    if experiment.recording.is_cut_short() {
         lines.push(CUT_SHORT.to_owned());
     }
     lines

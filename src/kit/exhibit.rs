@@ -25,7 +25,7 @@ pub struct Exhibit {
     /// The link query that says the same as this one, in canonical form.
     pub canonical: fn(query: &str) -> String,
     /// The picture of a scenario, as it is drawn on the page.
-    pub picture: fn(&Shown) -> Html,
+    pub picture: fn(&PictureQuery) -> Html,
     /// Links that this version promises to understand for ever, with the fingerprints of their traces.
     pub promised: &'static [(&'static str, &'static str)],
 }
@@ -38,7 +38,7 @@ impl PartialEq for Exhibit {
 
 /// A scenario to look at, and how much room there is for it.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct Shown {
+pub struct PictureQuery {
     /// The lab's link query.
     pub query: String,
     pub room: Room,

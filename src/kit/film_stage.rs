@@ -82,7 +82,7 @@ pub fn use_stage<C: Config>(session: &Session<C>, film: &Rc<Film>, plan: &'stati
     let link = {
         let (mut config, film) = (session.config.clone(), film.clone());
         (plan.at.set)(&mut config, playhead.at);
-        Rc::new(move || config.to_signed_query(&film.told().fingerprint()))
+        Rc::new(move || config.to_signed_query(&film.recording().fingerprint()))
     };
     let story = story.view(session, Some(&playhead), frame.opening(plan.on_end));
     let stamp = format!("{} {}", film.number(), session.stamp()).into();
@@ -97,7 +97,7 @@ impl FilmStage {
         let page = Page {
             class: plan.class,
             names: [STAGE, SETTINGS],
-            fingerprint: Some(&|| self.film.told().fingerprint()),
+            fingerprint: Some(&|| self.film.recording().fingerprint()),
             is_behind: !parts.is_settled,
             stage: self.playing(parts.picture, tools, parts.work),
             story: self.story.clone(),
@@ -125,7 +125,7 @@ impl FilmStage {
 
     /// What happened; a press leads the playhead there.
     pub fn log(&self, time: fn(Tick) -> String) -> Html {
-        let told = self.film.told();
+        let recording = self.film.recording();
         let lines = (0..self.film.n_lines().min(EVENTS_MAX)).filter_map(|nth| self.film.line(nth)).enumerate();
         let line = lines.map(|(nth, event)| {
             let (playhead, at) = (self.playhead.clone(), event.at);
@@ -133,7 +133,7 @@ impl FilmStage {
             html! {
                 <li key={nth}>
                     <button type="button" class="plain" {onclick}>{ time(at) }</button>{ " " }
-                    { told.sentence(event) }
+                    { recording.sentence(event) }
                 </li>
             }
         });

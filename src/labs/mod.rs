@@ -26,7 +26,7 @@ pub mod single_leader;
 pub mod storm;
 
 use crate::content;
-pub use crate::kit::exhibit::{Exhibit, Knob, Report, Shown};
+pub use crate::kit::exhibit::{Exhibit, Knob, PictureQuery, Report};
 use crate::kit::later::Later;
 use crate::ui;
 
@@ -59,7 +59,7 @@ macro_rules! labs {
             Knobs { lab: $lab::EXHIBIT.lab.id, keys: $lab::EXHIBIT.keys, parts: $lab::EXHIBIT.parts }
         ),*];
         /// What draws a scenario of each lab on other pages, such as lessons: parts of the program by themselves.
-        static PICTURES: &[(&str, &Later<Shown>)] = &[$(($lab::EXHIBIT.lab.id, &$lab::PICTURE)),*];
+        static PICTURES: &[(&str, &Later<PictureQuery>)] = &[$(($lab::EXHIBIT.lab.id, &$lab::PICTURE)),*];
         /// Every lab with its code, in teaching order.
         pub static EXHIBITS: &[Exhibit] = &[$($lab::EXHIBIT),*];
 
@@ -97,7 +97,7 @@ pub fn knobs(id: &str) -> Option<&'static Knobs> {
 }
 
 /// What draws a scenario of the lab of that id.
-pub fn picture(id: &str) -> Option<&'static Later<Shown>> {
+pub fn picture(id: &str) -> Option<&'static Later<PictureQuery>> {
     PICTURES.iter().find(|(lab, _)| *lab == id).map(|(_, picture)| *picture)
 }
 

@@ -67,7 +67,7 @@ pub fn end(endpoint: Endpoint) -> End {
 fn labelled(label: &str) -> Option<Sign> {
     let value = label.rsplit('=').next().and_then(|value| value.parse().ok());
     match label.split(' ').next()? {
-        "Store" | "Accept" | "Keep" | "HandOff" | "Append" | "Update" => {
+        "Store" | "Accept" | "Keep" | "HandOff" | "Append" | "AppendEntries" | "Update" => {
             value.map(|value| Sign::Card(Card { value, look: Look::New }))
         }
         "Fetch" | "Prepare" => Some(Sign::Ask),

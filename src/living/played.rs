@@ -37,7 +37,7 @@ pub struct Played {
 }
 
 /// The run of a lab's page, with the one that was computed last.
-struct Run<C> {
+struct LivingRun<C> {
     config: C,
     deeds: Rc<Vec<Deed>>,
     computed: C,
@@ -45,12 +45,12 @@ struct Run<C> {
     record: Rc<Record>,
 }
 
-impl<C: Living> Run<C> {
-    fn new(config: &C, now: Tick) -> Run<C> {
+impl<C: Living> LivingRun<C> {
+    fn new(config: &C, now: Tick) -> LivingRun<C> {
         let config = lasting(config);
         let until = now + Tick(AHEAD.0 * C::WORDS.haste + now.0 / 8);
         let record = Rc::new(C::play(&phases(&config), until));
-        Run { deeds: Rc::new(deeds_of(&config)), computed: config.clone(), config, until, record }
+        LivingRun { deeds: Rc::new(deeds_of(&config)), computed: config.clone(), config, until, record }
     }
 
     /// Follows a reader who may have done something. What he did is on top of the last run if that can still be shown.
@@ -66,7 +66,7 @@ impl<C: Living> Run<C> {
                 Played { record: self.record.clone(), deeds: self.deeds.clone(), known }
             }
             _ => {
-                *self = Run::new(&self.config, now);
+                *self = LivingRun::new(&self.config, now);
                 Played { record: self.record.clone(), deeds: self.deeds.clone(), known: NEVER }
             }
         }
@@ -76,10 +76,10 @@ impl<C: Living> Run<C> {
 /// The run of a page, as far as its time has come and a little further.
 #[hook]
 pub fn use_played<C: Living>(config: &C, clock: &Clock) -> Played {
-    let run = use_mut_ref(|| None::<Run<C>>);
+    let run = use_mut_ref(|| None::<LivingRun<C>>);
     let has_painted = use_memo((), |()| Cell::new(false));
     let timer = use_mut_ref(|| None::<Timeout>);
-    let played = run.borrow_mut().get_or_insert_with(|| Run::new(config, clock.now)).follow(
+    let played = run.borrow_mut().get_or_insert_with(|| LivingRun::new(config, clock.now)).follow(
         config,
         clock.now,
         !has_painted.replace(false),
@@ -164,7 +164,7 @@ pub mod testing {
             let (config, _) = begin_so::<C>(goal.solution);
             let deeds = deeds_of(&config);
             let now = deeds[0].at;
-            let mut run = Run::new(&begin::<C>(), now);
+            let mut run = LivingRun::new(&begin::<C>(), now);
             let shown = run.follow(&config, now, true);
             assert_eq!((shown.known, &*shown.deeds), (now, &deeds), "{}", goal.solution);
             let later = run.follow(&config, now, false);

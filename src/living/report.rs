@@ -12,7 +12,7 @@ use super::played::NEVER;
 use super::record::{Panel, Record};
 use super::standing::Standing;
 use crate::experiment::live::{phases, settled};
-use crate::kit::exhibit::{Report, Shown};
+use crate::kit::exhibit::{PictureQuery, Report};
 
 /// What came of a living run up to where its link says; none for a run that ends by itself.
 pub fn report_on<C: Living>(query: &str) -> Option<Report> {
@@ -24,7 +24,7 @@ pub fn report_on<C: Living>(query: &str) -> Option<Report> {
 }
 
 /// The picture of a living run, to look at; none for a run that ends by itself.
-pub fn still<C: Living>(shown: &Shown) -> Option<Html> {
+pub fn still<C: Living>(shown: &PictureQuery) -> Option<Html> {
     let config = C::from_query(&shown.query).0;
     let script = config.script();
     let (until, is_tall) = (script.live.until?, shown.room.is_narrow);

@@ -10,7 +10,7 @@ use yew::prelude::*;
 use crate::browser;
 use crate::content::{self, Figure, FigureControl};
 use crate::kit::later::use_drawn;
-use crate::labs::{self, Shown};
+use crate::labs::{self, PictureQuery};
 use crate::link;
 use crate::loading;
 use crate::route::Route;
@@ -44,7 +44,7 @@ pub fn LessonFigure(props: &FigureProps) -> Html {
     let picture = match (draw, &*first) {
         (Some(draw), _) => {
             let query = if figure.from_ms.is_some() { at_time(&query, time.at) } else { query.clone() };
-            draw(&Shown { query: link::from_readable(&query), room })
+            draw(&PictureQuery { query: link::from_readable(&query), room })
         }
         (None, Some(frame)) => Html::VRef(frame.clone()),
         (None, None) => html! { <p class="waiting" role="status">{ "The picture is on its way …" }</p> },

@@ -6,7 +6,7 @@ use std::fmt;
 use faultline_model::job;
 use faultline_model::maths::service::{BUDGET_PERCENT, ERRORS_PPM, SERVERS_MAX, Service, down_for};
 use faultline_model::maths::storm::{self, Closed};
-use faultline_model::requests::Run;
+use faultline_model::requests::ServiceJob;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
@@ -125,7 +125,7 @@ pub fn ServicePage() -> Html {
         })
     };
     let outages = use_memo(service.holding(), |service| {
-        [false, true].map(|is_cured| down_for(job::run(Run::new(&service.outage(is_cured))).recovery))
+        [false, true].map(|is_cured| down_for(job::run(ServiceJob::new(&service.outage(is_cured))).recovery))
     });
     let blank = |at: usize| {
         let Blank { name, range, get, .. } = BLANKS[at];
@@ -467,7 +467,7 @@ mod tests {
     fn the_storm_lab_tells_of_the_run_that_the_page_tells_of() {
         let service = EXAMPLE.holding();
         let report = labs::exhibit("storm").expect("there is such a lab").report;
-        let outcome = job::run(Run::new(&service.outage(true)));
+        let outcome = job::run(ServiceJob::new(&service.outage(true)));
         assert!(report(&storm_query(&service, true)).fingerprint.contains(&outcome.fingerprint()));
     }
 }

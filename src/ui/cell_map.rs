@@ -148,7 +148,7 @@ fn in_order(cells: &[Cell]) -> Vec<Place> {
 
 /// What stands below the cells, where nothing else on the page says it.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Below {
+pub struct MapCaption {
     /// How many moved.
     pub total: String,
     /// What a cell with a frame and the letter `A` is, and one with a frame alone.
@@ -157,7 +157,7 @@ pub struct Below {
 }
 
 /// The picture; `label` says it in a sentence.
-pub fn picture(vm: &CellMapVm, label: String, below: Option<&Below>) -> Html {
+pub fn picture(vm: &CellMapVm, label: String, below: Option<&MapCaption>) -> Html {
     let fill = |(at, (look, path)): (usize, &(usize, String))| {
         html! { <path key={at} class={format!("cell look-{look}")} d={path.clone()} /> }
     };
@@ -181,7 +181,7 @@ pub fn picture(vm: &CellMapVm, label: String, below: Option<&Below>) -> Html {
 }
 
 /// The total, and how to read a cell that moved.
-fn legend(vm: &CellMapVm, below: &Below) -> Html {
+fn legend(vm: &CellMapVm, below: &MapCaption) -> Html {
     let has_letters = !vm.numbers.is_empty();
     let y = vm.height + 28;
     let sample = Place { x: 0, y: y + 12, width: 20, height: 20 };

@@ -151,7 +151,7 @@ pub fn place_in(layout: &Layout, film: &Film, chosen: Selected, at: Tick) -> (i3
             let ((x0, y0), (x1, y1)) = (middle(from), middle(to));
             (x0.midpoint(x1), y0.midpoint(y1))
         }
-        Selected::Message(message) if (message.0 as usize) < film.told().journeys().len() => {
+        Selected::Message(message) if (message.0 as usize) < film.recording().journeys().len() => {
             let glyph = layout.flight(film, message).glyph(at, false);
             (glyph.x / 10, glyph.y / 10)
         }
@@ -161,13 +161,13 @@ pub fn place_in(layout: &Layout, film: &Film, chosen: Selected, at: Tick) -> (i3
 }
 
 fn layout_of(cluster: &Cluster) -> Layout {
-    let told = cluster.film.told();
+    let recording = cluster.film.recording();
     // Whoever never says anything is left out, except for Ana and Ben.
-    let n_active = told.operations().iter().map(|operation| operation.client + 1).max().unwrap_or_default();
-    let n_clients = n_active.max(cluster.sites.map_or(2, |sites| sites.n)).min(told.n_clients());
+    let n_active = recording.operations().iter().map(|operation| operation.client + 1).max().unwrap_or_default();
+    let n_clients = n_active.max(cluster.sites.map_or(2, |sites| sites.n)).min(recording.n_clients());
     match cluster.sites {
         Some(sites) => Layout::at_sites(sites, n_clients, cluster.size),
-        None => Layout::new(told.n_replicas(), n_clients, cluster.size),
+        None => Layout::new(recording.n_replicas(), n_clients, cluster.size),
     }
 }
 
@@ -181,7 +181,7 @@ fn drawing(cluster: &Cluster, layout: &Layout, at: Tick, desk: &Desk, marks: Htm
     let Size { width, height } = layout.size;
     let state = ClusterState::on(cluster.film, at);
     let said = named(&words::summary(cluster.film, &state, at));
-    let old = outdated(cluster.film.told(), cluster.holdings, at);
+    let old = outdated(cluster.film.recording(), cluster.holdings, at);
     html! {
         <svg class={classes!("cluster-picture", desk.cut().is_some().then_some("cutting"))} role="img"
             aria-label={format!("{}. {said}", cluster.label)} viewBox={format!("0 0 {width} {height}")}>

@@ -21,12 +21,12 @@ const LETTER: i32 = 7;
 const LINE: i32 = 15;
 
 /// The lines on replicas' cards that are older than what another one holds under the same key.
-pub fn outdated(told: &dyn Recording, holdings: &[Vec<String>], at: Tick) -> Vec<String> {
+pub fn outdated(recording: &dyn Recording, holdings: &[Vec<String>], at: Tick) -> Vec<String> {
     let mut lines: Vec<&String> = holdings.iter().flatten().collect();
     lines.sort();
     lines.dedup();
     let key = |line: &str| line.split_once('=').map(|(key, _)| key.to_owned());
-    let operations = told.operations();
+    let operations = recording.operations();
     let written = |line: &str| {
         let is_it = |operation: &&Operation| match &operation.action {
             Command::Write(value) => operation.invoked <= at && format!("{}={value}", operation.key) == line,
@@ -53,9 +53,9 @@ pub fn outdated(told: &dyn Recording, holdings: &[Vec<String>], at: Tick) -> Vec
 const WRITES_MAX: usize = 100;
 
 /// Whether a value, such as `x=1`, had been written over at a time, as far as clients had asked for it.
-pub fn is_overwritten(told: &dyn Recording, line: &str, at: Tick) -> bool {
+pub fn is_overwritten(recording: &dyn Recording, line: &str, at: Tick) -> bool {
     let Some((key, value)) = line.split_once('=') else { return false };
-    let operations = told.operations().iter().rev().filter(|operation| operation.invoked <= at);
+    let operations = recording.operations().iter().rev().filter(|operation| operation.invoked <= at);
     let written = operations.take(WRITES_MAX).filter_map(|operation| match &operation.action {
         Command::Write(value) if operation.key.to_string() == key => Some(value.to_string()),
         _ => None,
@@ -245,7 +245,7 @@ const FACE: i32 = 30;
 fn client_card(place: &Place, client: u8, cluster: &Cluster, state: &ClusterState, at: Tick) -> Html {
     let name = words::called(Endpoint::Client(client));
     let newest = state.clients.get(usize::from(client)).copied().flatten();
-    let operation = newest.and_then(|op| cluster.film.told().operations().get(op.0 as usize));
+    let operation = newest.and_then(|op| cluster.film.recording().operations().get(op.0 as usize));
     let is_answered = operation.is_some_and(|operation| operation.returned.is_some_and(|returned| returned <= at));
     let lost = lost_write(client, cluster, state, at);
     let said = match (&lost, operation) {
@@ -302,7 +302,7 @@ fn client_card(place: &Place, client: u8, cluster: &Cluster, state: &ClusterStat
 /// The newest write of a client to a key, as `x=2`, if it was confirmed and no server has it any more. What she has
 /// replaced herself is not missed.
 fn lost_write(client: u8, cluster: &Cluster, state: &ClusterState, at: Tick) -> Option<String> {
-    let operations = cluster.film.told().operations();
+    let operations = cluster.film.recording().operations();
     let wrong = cluster.wrong.iter().filter(|(_, seen)| *seen <= at);
     let own = wrong.filter_map(|(op, _)| operations.get(op.0 as usize)).filter(|operation| operation.client == client);
     let is_replaced = |by_now: &Operation| {

@@ -47,7 +47,7 @@ const DOOR: i32 = 11;
 impl Layout {
     /// The way of a message through the picture.
     pub fn flight(&self, film: &Film, message: MessageId) -> Flight {
-        let journey = film.told().journey(message);
+        let journey = film.recording().journey(message);
         Flight {
             message,
             lane: self.lane(journey.from, journey.to),

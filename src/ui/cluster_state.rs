@@ -81,32 +81,32 @@ impl LinkSet {
 
 impl ClusterState {
     /// The cluster after all that happened up to and including a time.
-    pub fn at(told: &dyn Recording, at: Tick) -> ClusterState {
-        let events = told.events().iter().take_while(|event| event.at <= at);
+    pub fn at(recording: &dyn Recording, at: Tick) -> ClusterState {
+        let events = recording.events().iter().take_while(|event| event.at <= at);
         let steps = events.filter_map(|event| match event.what {
-            EventKind::Step(step) => told.steps().get(usize::from(step)),
+            EventKind::Step(step) => recording.steps().get(usize::from(step)),
             _ => None,
         });
-        ClusterState::after(told, at, steps, &reigns(told))
+        ClusterState::after(recording, at, steps, &reigns(recording))
     }
 
     /// The same, without looking at any event but steps.
     pub fn on(film: &Film, at: Tick) -> ClusterState {
-        ClusterState::after(film.told(), at, film.steps_until(at).map(|(_, step)| step), film.reigns())
+        ClusterState::after(film.recording(), at, film.steps_until(at).map(|(_, step)| step), film.reigns())
     }
 
     fn after<'a>(
-        told: &dyn Recording,
+        recording: &dyn Recording,
         at: Tick,
         steps: impl Iterator<Item = &'a Step>,
         reigns: &[Reign],
     ) -> ClusterState {
-        let mut state = ClusterState::sound(told);
-        steps.for_each(|step| state.take(told, &step.deed));
+        let mut state = ClusterState::sound(recording);
+        steps.for_each(|step| state.take(recording, &step.deed));
         for reign in reigns.iter().filter(|reign| reign.is_at(at)) {
             state.change(reign.replica, |replica| replica.term = Some(reign.term));
         }
-        let operations = told.operations();
+        let operations = recording.operations();
         let n_invoked = operations.partition_point(|operation| operation.invoked <= at);
         let mut n_left = state.clients.len();
         for operation in operations[..n_invoked].iter().rev() {
@@ -122,11 +122,11 @@ impl ClusterState {
     }
 
     /// The cluster before the first step.
-    fn sound(told: &dyn Recording) -> ClusterState {
+    fn sound(recording: &dyn Recording) -> ClusterState {
         let up = ReplicaState { is_up: true, slow: Tick::ZERO, skew_us: 0, term: None };
         ClusterState {
-            replicas: vec![up; told.n_replicas().into()],
-            clients: vec![None; told.n_clients().into()],
+            replicas: vec![up; recording.n_replicas().into()],
+            clients: vec![None; recording.n_clients().into()],
             cut: LinkSet::NONE,
             held: LinkSet::NONE,
             held_alone: Vec::new(),
@@ -135,11 +135,11 @@ impl ClusterState {
 
     /// All troubles of a run, by their beginning.
     pub fn spans(film: &Film) -> Vec<Span> {
-        let mut state = ClusterState::sound(film.told());
+        let mut state = ClusterState::sound(film.recording());
         let mut spans: Vec<Span> = Vec::new();
         for (at, step) in film.steps_until(film.end()) {
             let before = state.troubles();
-            state.take(film.told(), &step.deed);
+            state.take(film.recording(), &step.deed);
             let after = state.troubles();
             for span in &mut spans {
                 if span.to.is_none() && !after.contains(&span.trouble) {
@@ -163,7 +163,7 @@ impl ClusterState {
         troubles
     }
 
-    fn take(&mut self, told: &dyn Recording, deed: &Action) {
+    fn take(&mut self, recording: &dyn Recording, deed: &Action) {
         match deed {
             Action::Crash(replica) => self.change(*replica, |state| state.is_up = false),
             Action::Restart(replica) => self.change(*replica, |state| state.is_up = true),
@@ -183,7 +183,7 @@ impl ClusterState {
                 // Who is held one by one is let go with the link.
                 each(links, &mut |from, to| {
                     self.held_alone.retain(|held| {
-                        told.journeys().get(held.0 as usize).is_none_or(|it| (it.from, it.to) != (from, to))
+                        recording.journeys().get(held.0 as usize).is_none_or(|it| (it.from, it.to) != (from, to))
                     });
                 });
             }
@@ -241,7 +241,7 @@ mod tests {
     fn check(steps: &str, cut: &str, held: &str) {
         let film = ByHand::new(3, 1, steps).film();
         let state = ClusterState::on(&film, film.end());
-        assert_eq!(state, ClusterState::at(film.told(), film.end()), "{steps}");
+        assert_eq!(state, ClusterState::at(film.recording(), film.end()), "{steps}");
         let ends = ["r0", "r1", "r2", "c0"];
         let links = |is_so: &dyn Fn(Endpoint, Endpoint) -> bool| {
             let all = ends.iter().flat_map(|from| ends.iter().map(move |to| (from, to)));

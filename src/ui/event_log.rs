@@ -83,7 +83,7 @@ fn line(at: usize, film: &Film, playhead: &Playhead, current: Option<usize>) -> 
         <li key={at} {class} aria-current={is_current}>
             <button type="button" tabindex="-1" {onclick}>
                 <span class="time">{ ms(event.at) }</span>
-                <span>{ film.told().sentence(event) }</span>
+                <span>{ film.recording().sentence(event) }</span>
             </button>
         </li>
     }

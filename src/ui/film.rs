@@ -21,7 +21,7 @@ pub const SLOTS_MAX: usize = 150;
 
 /// A run with what showing it needs. Cheap to make: once a run, not once a frame.
 pub struct Film {
-    told: Rc<dyn Recording>,
+    recording: Rc<dyn Recording>,
     number: u32,
     /// The places of the events that are steps.
     steps: Vec<u32>,
@@ -40,61 +40,61 @@ pub struct Film {
 
 impl Film {
     /// Makes a run ready. Messages that say nothing new are left out: they would bury those that matter.
-    pub fn of(told: Rc<dyn Recording>) -> Rc<Film> {
-        Film::made(told, false)
+    pub fn of(recording: Rc<dyn Recording>) -> Rc<Film> {
+        Film::made(recording, false)
     }
 
     /// The same run with all its messages.
     pub fn with_routine(&self) -> Rc<Film> {
-        Film::made(self.told.clone(), true)
+        Film::made(self.recording.clone(), true)
     }
 
     /// Whether messages are left out.
     pub fn is_abridged(&self) -> bool {
-        let sent = || (0..).map(MessageId).take(self.told.journeys().len());
-        !self.has_routine && sent().any(|message| self.told.is_routine(message))
+        let sent = || (0..).map(MessageId).take(self.recording.journeys().len());
+        !self.has_routine && sent().any(|message| self.recording.is_routine(message))
     }
 
     /// Whether a message is shown.
     pub fn shows(&self, message: MessageId) -> bool {
-        self.has_routine || !self.told.is_routine(message)
+        self.has_routine || !self.recording.is_routine(message)
     }
 
-    fn made(told: Rc<dyn Recording>, has_routine: bool) -> Rc<Film> {
+    fn made(recording: Rc<dyn Recording>, has_routine: bool) -> Rc<Film> {
         let mut stops: Vec<Tick> = Vec::new();
         let (mut lines, mut steps) = (Vec::new(), Vec::new());
-        let is_shown = |message: MessageId| has_routine || !told.is_routine(message);
-        for (at, event) in (0..).zip(told.events()) {
+        let is_shown = |message: MessageId| has_routine || !recording.is_routine(message);
+        for (at, event) in (0..).zip(recording.events()) {
             if event.what.message().is_some_and(|message| !is_shown(message)) {
                 continue;
             }
             if stops.last() != Some(&event.at) {
                 stops.push(event.at);
             }
-            if told.is_told(event) {
+            if recording.is_told(event) {
                 lines.push(at);
             }
             if matches!(event.what, EventKind::Step(_)) {
                 steps.push(at);
             }
         }
-        let end = told.end().max(stops.last().copied().unwrap_or_default());
+        let end = recording.end().max(stops.last().copied().unwrap_or_default());
         let mut latest = Tick::ZERO;
-        let seen_until = told.journeys().iter().map(|journey| {
+        let seen_until = recording.journeys().iter().map(|journey| {
             latest = latest.max(seen_until(journey));
             latest
         });
         let seen_until = seen_until.collect();
-        let slots = slots(told.journeys(), is_shown);
+        let slots = slots(recording.journeys(), is_shown);
         let mut ways = [0; Endpoint::COUNT];
-        for journey in told.journeys() {
+        for journey in recording.journeys() {
             ways[journey.from.index()] |= 1 << journey.to.index();
             ways[journey.to.index()] |= 1 << journey.from.index();
         }
         Rc::new(Film {
             number: NUMBER.fetch_add(1, Ordering::Relaxed),
-            reigns: reigns(&*told),
-            told,
+            reigns: reigns(&*recording),
+            recording,
             steps,
             seen_until,
             stops,
@@ -113,9 +113,9 @@ impl Film {
 
     /// The steps that have taken effect up to and including a time, with when they did.
     pub fn steps_until(&self, at: Tick) -> impl Iterator<Item = (Tick, &Step)> {
-        let events = self.steps.iter().map(|event| &self.told.events()[*event as usize]);
+        let events = self.steps.iter().map(|event| &self.recording.events()[*event as usize]);
         events.take_while(move |event| event.at <= at).filter_map(|event| match event.what {
-            EventKind::Step(step) => Some((event.at, self.told.steps().get(usize::from(step))?)),
+            EventKind::Step(step) => Some((event.at, self.recording.steps().get(usize::from(step))?)),
             _ => None,
         })
     }
@@ -123,7 +123,7 @@ impl Film {
     /// Messages among which are all that are seen between two times.
     pub fn around(&self, from: Tick, to: Tick) -> Range<usize> {
         let first = self.seen_until.partition_point(|until| *until < from);
-        first..self.told.journeys().partition_point(|journey| journey.sent <= to).max(first)
+        first..self.recording.journeys().partition_point(|journey| journey.sent <= to).max(first)
     }
 
     /// Who leads when; empty where nobody ever does.
@@ -132,8 +132,8 @@ impl Film {
     }
 
     /// The run itself.
-    pub fn told(&self) -> &dyn Recording {
-        &*self.told
+    pub fn recording(&self) -> &dyn Recording {
+        &*self.recording
     }
 
     /// The end of the run.
@@ -164,12 +164,12 @@ impl Film {
 
     /// How many lines there are up to and including this time.
     pub fn n_lines_until(&self, at: Tick) -> usize {
-        self.lines.partition_point(|line| self.told.events()[*line as usize].at <= at)
+        self.lines.partition_point(|line| self.recording.events()[*line as usize].at <= at)
     }
 
     /// The event of a line.
     pub fn line(&self, at: usize) -> Option<&Event> {
-        self.lines.get(at).and_then(|line| self.told.events().get(*line as usize))
+        self.lines.get(at).and_then(|line| self.recording.events().get(*line as usize))
     }
 
     /// The newest event that has a line.
@@ -179,7 +179,7 @@ impl Film {
 
     /// The messages that are on their way or wait at a door, by the order of sending.
     pub fn in_flight(&self, at: Tick) -> Vec<MessageId> {
-        let journeys = self.told.journeys();
+        let journeys = self.recording.journeys();
         let n_sent = journeys.partition_point(|journey| journey.sent <= at);
         let is_underway = |journey: &Journey| journey.ended.is_none_or(|ended| ended > at);
         (0..)
@@ -203,9 +203,9 @@ impl Film {
     /// The message that is seen in a slot.
     pub fn seen(&self, slot: usize, at: Tick) -> Option<MessageId> {
         let messages = &self.slots[slot];
-        let n_sent = messages.partition_point(|message| self.told.journey(*message).sent <= at);
+        let n_sent = messages.partition_point(|message| self.recording.journey(*message).sent <= at);
         let message = messages[n_sent.checked_sub(1)?];
-        (at < seen_until(self.told.journey(message))).then_some(message)
+        (at < seen_until(self.recording.journey(message))).then_some(message)
     }
 }
 
@@ -265,7 +265,7 @@ mod tests {
     #[test]
     fn the_newest_line_is_the_last_one_that_has_happened() {
         let film = small_run().film();
-        let newest = |at| film.newest(at).map(|event| film.told().sentence(event));
+        let newest = |at| film.newest(at).map(|event| film.recording().sentence(event));
         assert_eq!(newest(ms(6)).as_deref(), Some("crash r2"));
         assert_eq!(newest(ms(11)).as_deref(), Some("heal"));
         assert_eq!(ByHand::new(1, 1, "5 heal").film().newest(ms(4)), None);
@@ -277,7 +277,7 @@ mod tests {
         for half_ms in 0..30 {
             let at = Tick(half_ms * 500);
             let seen: Vec<MessageId> = (0..film.n_slots()).filter_map(|slot| film.seen(slot, at)).collect();
-            for (id, journey) in (0..).zip(film.told().journeys()) {
+            for (id, journey) in (0..).zip(film.recording().journeys()) {
                 let is_seen = journey.sent <= at && at < seen_until(journey);
                 assert_eq!(seen.contains(&MessageId(id)), is_seen, "m{id} at {at:?}");
             }
@@ -287,9 +287,9 @@ mod tests {
     #[test]
     fn what_is_lost_at_once_is_seen_until_the_middle_of_its_way() {
         let film = small_run().film();
-        assert_eq!(lost_from(film.told().journey(MessageId(2))), Some(ms(4)));
-        assert_eq!(lost_from(film.told().journey(MessageId(4))), Some(ms(8)), "lost where it arrives");
-        assert_eq!(lost_from(film.told().journey(MessageId(3))), None);
+        assert_eq!(lost_from(film.recording().journey(MessageId(2))), Some(ms(4)));
+        assert_eq!(lost_from(film.recording().journey(MessageId(4))), Some(ms(8)), "lost where it arrives");
+        assert_eq!(lost_from(film.recording().journey(MessageId(3))), None);
     }
 
     #[test]

@@ -51,21 +51,22 @@ struct Sign {
 }
 
 impl Sign {
-    fn of(told: &dyn Recording, message: MessageId, is_answer: bool) -> Sign {
-        let label = told.label(message);
-        let journey = told.journey(message);
+    fn of(recording: &dyn Recording, message: MessageId, is_answer: bool) -> Sign {
+        let label = recording.label(message);
+        let journey = recording.journey(message);
         let carried = label.split(' ').find(|word| word.contains('=')).map(str::to_owned);
         // What a reader is told stands without its key.
         let read = match journey.to {
             Endpoint::Client(client) if label != "done" && !label.contains(':') => {
-                let asked = told.operations().iter().rev().find(|op| op.client == client && op.invoked <= journey.sent);
+                let asked =
+                    recording.operations().iter().rev().find(|op| op.client == client && op.invoked <= journey.sent);
                 asked.map(|operation| format!("{}={label}", operation.key))
             }
             _ => None,
         };
         match carried.or(read) {
             Some(value) => {
-                let look = if is_overwritten(told, &value, journey.sent) { OLD } else { NEW };
+                let look = if is_overwritten(recording, &value, journey.sent) { OLD } else { NEW };
                 Sign { look, text: fitting(&value, "=", 7) }
             }
             None if label.contains(':') => Sign { look: WORD, text: "!".to_owned() },
@@ -135,7 +136,7 @@ impl Marks {
             return known.clone();
         }
         let is_answer = kind_of(&self.film, self.kinds, message).is_answer;
-        let sign = Sign::of(self.film.told(), message, is_answer);
+        let sign = Sign::of(self.film.recording(), message, is_answer);
         let known = (self.layout.flight(&self.film, message), sign);
         self.known[slot] = Some(known.clone());
         known

@@ -46,12 +46,12 @@ impl Shape {
 
 /// The kind of a message.
 pub fn kind_of(film: &Film, kinds: &[Kind], message: MessageId) -> Kind {
-    let journey = film.told().journey(message);
+    let journey = film.recording().journey(message);
     match (journey.from, journey.to) {
         (Endpoint::Client(_), _) => CLIENT_ASKS,
         (_, Endpoint::Client(_)) => CLIENT_TOLD,
         _ => {
-            let label = film.told().label(message);
+            let label = film.recording().label(message);
             let word = label.split(' ').next().unwrap_or_default();
             kinds.iter().find(|kind| kind.word == word).copied().unwrap_or(OTHER)
         }

@@ -26,6 +26,7 @@ const PHRASES: &[(&str, &str)] = &[
     // With leaders
     ("Forward", "somebody asks you to *"),
     ("Append", "copy *"),
+    ("AppendEntries", "copy *"),
     ("Appended", "copied"),
     ("Update", "I now have *"),
     ("Updated", "so do I"),
@@ -41,9 +42,9 @@ const PHRASES: &[(&str, &str)] = &[
     ("Heartbeat", "I am here"),
     ("Heard", "good"),
     ("Refused", "no, that does not follow on what I have"),
-    ("Would", "would you vote for me?"),
-    ("Sure", "*"),
-    ("Ask", "vote for me"),
+    ("PreVote", "would you vote for me?"),
+    ("PreVoted", "*"),
+    ("RequestVote", "vote for me"),
     ("Vote", "*"),
     // Consensus
     ("Prepare", "may I decide about #?"),
@@ -58,16 +59,16 @@ const PHRASES: &[(&str, &str)] = &[
 ];
 
 /// The event, with the names that servers and clients have in the picture.
-pub fn plainly(told: &dyn Recording, event: &Event) -> String {
+pub fn plainly(recording: &dyn Recording, event: &Event) -> String {
     match event.what {
-        EventKind::Sent(message) => return said(told, message),
-        EventKind::Step(step) => return done(&told.steps()[usize::from(step)].deed),
+        EventKind::Sent(message) => return said(recording, message),
+        EventKind::Step(step) => return done(&recording.steps()[usize::from(step)].deed),
         EventKind::Leads { replica, .. } => return format!("{} leads from now on", called(Endpoint::Replica(replica))),
         _ => {}
     }
-    let sentence = told.sentence(event);
+    let sentence = recording.sentence(event);
     let operation = match event.what {
-        EventKind::Invoked(op) | EventKind::Returned(op) => told.operations().get(op.0 as usize),
+        EventKind::Invoked(op) | EventKind::Returned(op) => recording.operations().get(op.0 as usize),
         _ => None,
     };
     let Some(operation) = operation else { return named(&sentence) };
@@ -79,8 +80,8 @@ pub fn plainly(told: &dyn Recording, event: &Event) -> String {
 }
 
 /// What one server tells another, and why it does not hear it.
-fn said(told: &dyn Recording, message: MessageId) -> String {
-    let journey = told.journey(message);
+fn said(recording: &dyn Recording, message: MessageId) -> String {
+    let journey = recording.journey(message);
     let [from, to] = [journey.from, journey.to].map(called);
     let but = match journey.fate {
         Fate::Underway | Fate::Delivered => String::new(),
@@ -88,7 +89,7 @@ fn said(told: &dyn Recording, message: MessageId) -> String {
         Fate::Lost | Fate::Dropped => "but it is lost".to_owned(),
         Fate::Down => format!("but {to} is down"),
     };
-    let what = phrase(&told.label(message));
+    let what = phrase(&recording.label(message));
     let joint = match (but.is_empty(), what.ends_with('?')) {
         (true, _) => "",
         (false, true) => " – ",
@@ -175,8 +176,9 @@ mod tests {
     #[test]
     fn a_message_is_told_with_what_becomes_of_it() {
         let film = small_run().film();
-        let told = film.told();
-        let said: Vec<String> = (1..told.journeys().len()).map(|at| said(told, MessageId(at as u32))).collect();
+        let recording = film.recording();
+        let said: Vec<String> =
+            (1..recording.journeys().len()).map(|at| said(recording, MessageId(at as u32))).collect();
         expect_test::expect![[r#"
             A tells B: what is x?
             A tells C: what is x? – but the cable is cut
@@ -197,7 +199,8 @@ mod tests {
         check("Prepare balance 1.r0", "may I decide about balance?");
         check("Vote yes", "yes");
         let deeds = ByHand::new(3, 2, "1 partition r0 c0 | r1 r2 c1;2 slow r1 30;3 crash r2;4 heal").film();
-        let said: Vec<String> = deeds.told().events().iter().map(|event| plainly(deeds.told(), event)).collect();
+        let said: Vec<String> =
+            deeds.recording().events().iter().map(|event| plainly(deeds.recording(), event)).collect();
         let expected = [
             "The network is cut between A, Ana and B, C, Ben",
             "Each message to B takes 30 ms longer",

@@ -1,6 +1,6 @@
 //! Requests that wait for servers, drawn at a moment, with Ana, who says what that means for her.
 
-use faultline_model::queueing::{Outcome, Setup};
+use faultline_model::queueing::{QueueOutcome, Setup};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
@@ -14,7 +14,7 @@ const ERRORS: &str = "answers with errors";
 /// What is drawn.
 pub struct Queue<'a> {
     pub setup: &'a Setup,
-    pub outcome: &'a Outcome,
+    pub outcome: &'a QueueOutcome,
     /// How long after counting began.
     pub at: Tick,
     /// Requests that have taken longer are marked.

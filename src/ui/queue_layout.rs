@@ -3,7 +3,7 @@
 //! A card is a request. Those that wait stand in their queue, the next one beside the servers, and each server holds
 //! the one that it works on.
 
-use faultline_model::queueing::{Outcome, Request, Setup, WINDOW_SERVICES};
+use faultline_model::queueing::{QueueOutcome, Request, Setup, WINDOW_SERVICES};
 use faultline_model::tick::Tick;
 
 /// The most queues that are drawn.
@@ -100,7 +100,7 @@ pub fn end_of(setup: &Setup) -> Tick {
 }
 
 /// The picture of a run, so long after counting began.
-pub fn picture(setup: &Setup, outcome: &Outcome, at: Tick, promise: Tick, is_narrow: bool) -> PictureVm {
+pub fn picture(setup: &Setup, outcome: &QueueOutcome, at: Tick, promise: Tick, is_narrow: bool) -> PictureVm {
     let layout = Layout::of(is_narrow);
     let now = outcome.counted_from + at.min(end_of(setup));
     let present: Vec<&Request> =

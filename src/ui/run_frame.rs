@@ -22,7 +22,7 @@ const PATIENCE_MS: u32 = 20_000;
 
 /// The run's outcome.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Outcome {
+pub struct FrameOutcome {
     /// The choice by its place in the card: 0 is the answer.
     pub choice: usize,
     /// Whether the frame said so; otherwise the card does.
@@ -33,7 +33,7 @@ pub struct Outcome {
 pub struct RunFrameProps {
     pub predict: &'static Predict,
     /// Told once.
-    pub on_outcome: Callback<Outcome>,
+    pub on_outcome: Callback<FrameOutcome>,
 }
 
 /// The lab in a frame, with a link to it.
@@ -50,7 +50,7 @@ pub fn RunFrame(props: &RunFrameProps) -> Html {
             let window = web_sys::window().expect("effects run in a browser");
             let settle = {
                 let told = std::cell::Cell::new(false);
-                std::rc::Rc::new(move |outcome: Outcome| {
+                std::rc::Rc::new(move |outcome: FrameOutcome| {
                     if !told.replace(true) {
                         is_over.set(true);
                         on_outcome.emit(outcome);
@@ -60,7 +60,7 @@ pub fn RunFrame(props: &RunFrameProps) -> Html {
             let late = {
                 let settle = settle.clone();
                 Timeout::new(if has_frames { PATIENCE_MS } else { 0 }, move || {
-                    settle(Outcome { choice: 0, is_seen: false })
+                    settle(FrameOutcome { choice: 0, is_seen: false })
                 })
             };
             let listener = EventListener::new(&window, "message", move |event| {
@@ -100,11 +100,11 @@ fn with_file(address: String) -> String {
 }
 
 /// Which choice's line a report has; the card's own answer where it has none or several.
-fn outcome(report: &str, predict: &Predict) -> Outcome {
+fn outcome(report: &str, predict: &Predict) -> FrameOutcome {
     let mut shown = predict.shows.iter().enumerate().filter(|(_, line)| report.contains(line.as_str()));
     match (shown.next(), shown.next()) {
-        (Some((choice, _)), None) => Outcome { choice, is_seen: true },
-        _ => Outcome { choice: 0, is_seen: false },
+        (Some((choice, _)), None) => FrameOutcome { choice, is_seen: true },
+        _ => FrameOutcome { choice: 0, is_seen: false },
     }
 }
 
@@ -140,7 +140,7 @@ mod tests {
     fn what_happened_is_the_choice_whose_line_the_report_has() {
         let shows = ["c1 read x: 1", "c1 read x: 2"].map(str::to_owned).to_vec();
         let predict = Predict { lab: "quorum".to_owned(), scenario: String::new(), shows };
-        let check = |report, choice, is_seen| assert_eq!(outcome(report, &predict), Outcome { choice, is_seen });
+        let check = |report, choice, is_seen| assert_eq!(outcome(report, &predict), FrameOutcome { choice, is_seen });
         check("Log:\nc1 read x: 2\n", 1, true);
         check("Log:\nc1 read x: 1\n", 0, true);
         check("nothing of it", 0, false);

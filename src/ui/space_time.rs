@@ -253,19 +253,19 @@ fn label(arrow: &Arrow, film: &Film) -> Html {
         (arrow.from.0 + (arrow.to.0 - arrow.from.0) * 2 / 5, arrow.from.1 + (arrow.to.1 - arrow.from.1) * 2 / 5);
     html! {
         <text key={arrow.message.0} x={tenths(x + 50)} y={(y + 3).to_string()}>
-            { film.told().label(arrow.message) }
+            { film.recording().label(arrow.message) }
         </text>
     }
 }
 
 fn hit(arrow: &Arrow, film: &Film) -> Html {
-    let journey = film.told().journey(arrow.message);
+    let journey = film.recording().journey(arrow.message);
     let title = format!("{} ms: {} ({})", ms(journey.sent), words::flight(film, arrow.message), words::fate(journey));
     html! { <path key={arrow.message.0} class="hit" d={line(arrow)}><title>{ title }</title></path> }
 }
 
 fn operation(bar: &Bar, film: &Film) -> Html {
-    let Some(operation) = film.told().operations().get(bar.op.0 as usize) else { return Html::default() };
+    let Some(operation) = film.recording().operations().get(bar.op.0 as usize) else { return Html::default() };
     let asked = operation.to_string();
     let asked = asked.split_once(' ').map_or("", |(_, asked)| asked);
     let (class, sign) = match operation.outcome.is_answer() {
@@ -289,7 +289,7 @@ fn notes(film: &Film, picture: &SpaceTime) -> Html {
         picture.notes.iter().map(|(_, (x, y))| format!("M{} {}l4 4l-4 4l-4-4z", tenths(*x), y - 4)).collect();
     let note = |(line, (x, y)): &(usize, (i32, i32))| {
         let event = film.line(*line)?;
-        let title = format!("{} ms: {}", ms(event.at), film.told().sentence(event));
+        let title = format!("{} ms: {}", ms(event.at), film.recording().sentence(event));
         let (cx, cy) = (tenths(*x), y.to_string());
         Some(html! { <circle key={*line} class="hit" {cx} {cy} r="6"><title>{ title }</title></circle> })
     };

@@ -97,7 +97,7 @@ impl Window {
 
     /// As much around a time as has some [`MESSAGES_EASY`] messages; short runs are shown whole.
     pub fn near(film: &Film, at: Tick) -> Window {
-        let journeys = film.told().journeys();
+        let journeys = film.recording().journeys();
         let n_messages = journeys.len() as u64;
         let end = film.end().max(Tick(1));
         if n_messages <= MESSAGES_EASY * 3 / 2 {
@@ -131,17 +131,17 @@ const FAR: i128 = 1_000_000;
 impl SpaceTime {
     /// Lays a part of a run out.
     pub fn new(film: &Film, window: Window, width: i32) -> SpaceTime {
-        let told = film.told();
-        let n_lanes = i32::from(told.n_replicas()) + i32::from(told.n_clients());
+        let recording = film.recording();
+        let n_lanes = i32::from(recording.n_replicas()) + i32::from(recording.n_clients());
         let lane_height = match n_lanes {
             0..=7 => 34,
             8..=12 => 27,
             _ => 19,
         };
-        let clients = (0..told.n_clients()).map(Endpoint::Client);
+        let clients = (0..recording.n_clients()).map(Endpoint::Client);
         let middle = |at: i32| HEAD + lane_height * at + lane_height / 2;
         let lanes: Vec<(Endpoint, i32)> =
-            clients.chain((0..told.n_replicas()).map(Endpoint::Replica)).zip((0..).map(middle)).collect();
+            clients.chain((0..recording.n_replicas()).map(Endpoint::Replica)).zip((0..).map(middle)).collect();
         let mut picture = SpaceTime {
             window,
             width,
@@ -153,11 +153,11 @@ impl SpaceTime {
             notes: Vec::new(),
             stretches: Vec::new(),
             ticks: ticks(window, width),
-            n_replicas: told.n_replicas().into(),
+            n_replicas: recording.n_replicas().into(),
         };
         let messages =
             film.around(window.from, window.to).map(|id| MessageId(id as u32)).filter(|message| film.shows(*message));
-        picture.arrows = messages.filter_map(|message| picture.arrow(message, told.journey(message))).collect();
+        picture.arrows = messages.filter_map(|message| picture.arrow(message, recording.journey(message))).collect();
         picture.bars = picture.bars(film);
         picture.notes = picture.notes(film);
         picture.stretches = ClusterState::spans(film).iter().filter_map(|span| picture.stretch(span)).collect();
@@ -217,7 +217,7 @@ impl SpaceTime {
     fn bars(&self, film: &Film) -> Vec<Bar> {
         let right = (self.width - MARGIN) * 10;
         let mut bars: Vec<Bar> = Vec::new();
-        for operation in film.told().operations() {
+        for operation in film.recording().operations() {
             let until = operation.returned.unwrap_or(film.end());
             if until < self.window.from || operation.invoked > self.window.to {
                 continue;

@@ -161,7 +161,7 @@ pub fn caption(playhead: &Playhead, film: &Film) -> Html {
     let live = if playhead.is_playing { "off" } else { "polite" };
     let (at, sentence) = newest.map_or_else(
         || (words::at(Tick::ZERO), words::NOTHING_YET.to_owned()),
-        |event| (words::about(event.at), plainly(film.told(), event)),
+        |event| (words::about(event.at), plainly(film.recording(), event)),
     );
     html! { <p class="caption" aria-live={live}><b>{ at }</b>{ " " }<span>{ sentence }</span></p> }
 }

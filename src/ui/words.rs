@@ -175,7 +175,7 @@ pub fn place(at: Tick, end: Tick) -> String {
 /// Where the playhead is and what happens there: `12.5 ms: A tells B: store x=7`.
 pub fn here(film: &Film, now: Tick) -> String {
     match film.newest(now) {
-        Some(event) => format!("{}: {}", about(now), plainly(film.told(), event)),
+        Some(event) => format!("{}: {}", about(now), plainly(film.recording(), event)),
         None => at(now),
     }
 }
@@ -277,8 +277,8 @@ pub fn summary(film: &Film, state: &ClusterState, now: Tick) -> String {
 
 /// A message with its way: `r0 → r1 Store x=7`.
 pub fn flight(film: &Film, message: MessageId) -> String {
-    let journey = film.told().journey(message);
-    format!("{} → {} {}", journey.from, journey.to, film.told().label(message))
+    let journey = film.recording().journey(message);
+    format!("{} → {} {}", journey.from, journey.to, film.recording().label(message))
 }
 
 /// How a message fared, after its way and its label.
@@ -390,7 +390,7 @@ pub fn more_faults(n: usize) -> String {
 
 /// The space-time diagram in a sentence; the log tells it in full.
 pub fn space_time(film: &Film, picture: &SpaceTime) -> String {
-    let (window, told) = (picture.window, film.told());
+    let (window, told) = (picture.window, film.recording());
     let n_lost = picture.arrows.iter().filter(|arrow| arrow.end == End::Lost).count();
     format!(
         "From {} to {}: {} clients, {} replicas, {} operations, {} messages, {n_lost} of them lost. The event log \

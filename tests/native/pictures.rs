@@ -8,7 +8,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use faultline::content;
-use faultline::labs::{EXHIBITS, Exhibit, Shown};
+use faultline::labs::{EXHIBITS, Exhibit, PictureQuery};
 use faultline::link;
 use faultline::prerender::render;
 use faultline::ui::narrow::Room;
@@ -34,7 +34,7 @@ struct PictureProps {
 
 #[component]
 fn Picture(props: &PictureProps) -> Html {
-    (props.exhibit.picture)(&Shown { query: props.query.clone(), room: Room::default() })
+    (props.exhibit.picture)(&PictureQuery { query: props.query.clone(), room: Room::default() })
 }
 
 fn picture(exhibit: &'static Exhibit, query: &str) -> String {

@@ -79,14 +79,14 @@ pub enum Fate {
 
 /// What came of a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Run {
+pub struct CommitRun {
     /// Before which of [`STEPS`] the coordinator crashed, if it did.
     pub crash: Option<usize>,
     /// Of A and of B.
     pub fates: [Fate; 2],
 }
 
-impl Run {
+impl CommitRun {
     /// Whether neither part changed without the other. What waits will follow the decision, and counts as either.
     pub fn is_whole(&self) -> bool {
         !(self.fates.contains(&Fate::Changed) && self.fates.contains(&Fate::Unchanged))
@@ -99,12 +99,12 @@ impl Run {
 }
 
 /// A run without a crash, then one for each step before which the coordinator can crash.
-pub fn table(plan: &Plan) -> Vec<Run> {
+pub fn table(plan: &Plan) -> Vec<CommitRun> {
     std::iter::once(None).chain((0..STEPS.len()).map(Some)).map(|crash| run(plan, crash)).collect()
 }
 
 /// What happens if the coordinator crashes just before one of [`STEPS`], or never.
-pub fn run(plan: &Plan, crash: Option<usize>) -> Run {
+pub fn run(plan: &Plan, crash: Option<usize>) -> CommitRun {
     let done = &STEPS[..crash.unwrap_or(STEPS.len())];
     let is_told = |who| done.contains(&Step::Tell(who));
     // Whoever has not promised anything can make the other give up.
@@ -126,8 +126,12 @@ pub fn run(plan: &Plan, crash: Option<usize>) -> Run {
         Keeper::Coordinator => [alone(A, B), alone(B, A)],
         Keeper::Majority => [together; 2],
     };
-    Run { crash, fates }
+    CommitRun { crash, fates }
 }
+
+/// The earlier name of [`CommitRun`].
+#[deprecated(note = "now `CommitRun`")]
+pub type Run = CommitRun;
 
 #[cfg(test)]
 mod tests {
@@ -165,7 +169,7 @@ mod tests {
 
     #[test]
     fn with_one_keeper_no_rule_keeps_both_together_and_lets_nobody_wait() {
-        let is_good = |run: &Run| run.is_whole() && !run.has_waiting();
+        let is_good = |run: &CommitRun| run.is_whole() && !run.has_waiting();
         for silence in [Silence::Wait, Silence::Ask, Silence::Abort, Silence::Commit] {
             let plan = Plan { silence, ..PLAN };
             assert!(!table(&plan).iter().all(is_good), "{plan:?}");

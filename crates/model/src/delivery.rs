@@ -112,7 +112,7 @@ pub enum What {
 
 /// What came of a payment.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Run {
+pub struct DeliveryRun {
     /// Before which unit of [`Plan::units`] servers crashed, if they did.
     pub crash: Option<usize>,
     /// How often the customer has paid.
@@ -140,13 +140,13 @@ impl Plan {
 }
 
 /// A run without a crash, then one for each place where a server can crash.
-pub fn table(plan: &Plan) -> Vec<Run> {
+pub fn table(plan: &Plan) -> Vec<DeliveryRun> {
     let n_places = if plan.crashes == 0 { 0 } else { plan.units().len() };
     std::iter::once(None).chain((0..n_places).map(Some)).map(|crash| run(plan, crash)).collect()
 }
 
 /// What happens if servers crash just before a unit of [`Plan::units`], or never.
-pub fn run(plan: &Plan, crash: Option<usize>) -> Run {
+pub fn run(plan: &Plan, crash: Option<usize>) -> DeliveryRun {
     let mut making = Making {
         plan,
         units: plan.units(),
@@ -154,7 +154,7 @@ pub fn run(plan: &Plan, crash: Option<usize>) -> Run {
         notes: Vec::new(),
         is_gone: false,
         has_tried: false,
-        run: Run { crash, n_paid: 0, events: Vec::new() },
+        run: DeliveryRun { crash, n_paid: 0, events: Vec::new() },
     };
     let mut n_taken = 0;
     loop {
@@ -205,7 +205,7 @@ struct Making<'a> {
     is_gone: bool,
     /// Whether anybody has tried to take the money.
     has_tried: bool,
-    run: Run,
+    run: DeliveryRun,
 }
 
 impl Making<'_> {
@@ -291,6 +291,10 @@ impl Making<'_> {
         }
     }
 }
+
+/// The earlier name of [`DeliveryRun`].
+#[deprecated(note = "now `DeliveryRun`")]
+pub type Run = DeliveryRun;
 
 #[cfg(test)]
 mod tests {

@@ -36,3 +36,27 @@ fn a_program_with_the_old_names_still_compiles_and_runs() {
     assert_eq!(overload::What::Looks.to_string(), "the human looks");
     assert_ne!(Meanwhile::Nobody, Meanwhile::OldOwner);
 }
+
+#[test]
+fn runs_and_outcomes_keep_their_plain_names() {
+    use std::any::TypeId;
+
+    use faultline_model::caching::morning;
+    use faultline_model::placement::{rebalance, routing};
+    use faultline_model::{alarm, codes, commit, delivery, platform, queueing, requests, statements};
+
+    assert_eq!(TypeId::of::<platform::Outcome>(), TypeId::of::<platform::PlatformOutcome>());
+    assert_eq!(TypeId::of::<queueing::Outcome>(), TypeId::of::<queueing::QueueOutcome>());
+    assert_eq!(TypeId::of::<alarm::Outcome>(), TypeId::of::<alarm::AlarmOutcome>());
+    assert_eq!(TypeId::of::<alarm::Run>(), TypeId::of::<alarm::AlarmJob>());
+    assert_eq!(TypeId::of::<commit::Run>(), TypeId::of::<commit::CommitRun>());
+    assert_eq!(TypeId::of::<rebalance::Outcome>(), TypeId::of::<rebalance::RebalanceOutcome>());
+    assert_eq!(TypeId::of::<overload::Outcome>(), TypeId::of::<overload::OverloadOutcome>());
+    assert_eq!(TypeId::of::<routing::Outcome>(), TypeId::of::<routing::RoutingOutcome>());
+    assert_eq!(TypeId::of::<requests::Outcome>(), TypeId::of::<requests::ServiceOutcome>());
+    assert_eq!(TypeId::of::<requests::Run>(), TypeId::of::<requests::ServiceJob>());
+    assert_eq!(TypeId::of::<delivery::Run>(), TypeId::of::<delivery::DeliveryRun>());
+    assert_eq!(TypeId::of::<codes::Outcome>(), TypeId::of::<codes::CheckOutcome>());
+    assert_eq!(TypeId::of::<morning::Outcome>(), TypeId::of::<morning::MorningOutcome>());
+    assert_eq!(TypeId::of::<statements::Outcome>(), TypeId::of::<statements::ReplayOutcome>());
+}

@@ -73,9 +73,9 @@ struct Path {
 }
 
 /// By the numbers of the messages.
-fn paths(told: &dyn Recording) -> Vec<Path> {
-    let mut paths: Vec<Path> = told.journeys().iter().map(|_| Path::default()).collect();
-    for event in told.events() {
+fn paths(recording: &dyn Recording) -> Vec<Path> {
+    let mut paths: Vec<Path> = recording.journeys().iter().map(|_| Path::default()).collect();
+    for event in recording.events() {
         match event.what {
             EventKind::Sent(message) => paths[message.0 as usize].n_sent += 1,
             EventKind::Delivered(message) => paths[message.0 as usize].delivered.push(event.at),
@@ -88,8 +88,8 @@ fn paths(told: &dyn Recording) -> Vec<Path> {
 }
 
 /// Each message is sent once and ends once or not at all, and its journey says the same as the events.
-fn assert_conserved(told: &dyn Recording) {
-    for (id, (path, journey)) in paths(told).iter().zip(told.journeys()).enumerate() {
+fn assert_conserved(recording: &dyn Recording) {
+    for (id, (path, journey)) in paths(recording).iter().zip(recording.journeys()).enumerate() {
         assert_eq!(path.n_sent, 1, "m{id}");
         let ends = match journey.fate {
             Fate::Underway => (vec![], vec![]),
@@ -107,9 +107,9 @@ fn assert_conserved(told: &dyn Recording) {
 }
 
 /// One operation of each client at a time, in the order of its invocations.
-fn assert_sessions(told: &dyn Recording) {
-    for client in 0..told.n_clients() {
-        let mut own = told.operations().iter().filter(|operation| operation.client == client).peekable();
+fn assert_sessions(recording: &dyn Recording) {
+    for client in 0..recording.n_clients() {
+        let mut own = recording.operations().iter().filter(|operation| operation.client == client).peekable();
         while let Some(operation) = own.next() {
             let is_open = operation.outcome == Outcome::Pending;
             assert_eq!(operation.returned.is_none(), is_open);
@@ -121,14 +121,14 @@ fn assert_sessions(told: &dyn Recording) {
 }
 
 /// While a replica is down it does nothing and gets nothing.
-fn assert_the_dead_rest(told: &dyn Recording) {
-    let mut is_up = vec![true; usize::from(told.n_replicas())];
-    for event in told.events() {
+fn assert_the_dead_rest(recording: &dyn Recording) {
+    let mut is_up = vec![true; usize::from(recording.n_replicas())];
+    for event in recording.events() {
         let actor = match event.what {
             EventKind::Step(step) => {
-                match told.steps()[usize::from(step)].deed {
-                    Action::Crash(replica) if replica < told.n_replicas() => is_up[usize::from(replica)] = false,
-                    Action::Restart(replica) if replica < told.n_replicas() => is_up[usize::from(replica)] = true,
+                match recording.steps()[usize::from(step)].deed {
+                    Action::Crash(replica) if replica < recording.n_replicas() => is_up[usize::from(replica)] = false,
+                    Action::Restart(replica) if replica < recording.n_replicas() => is_up[usize::from(replica)] = true,
                     _ => {}
                 }
                 continue;
@@ -137,30 +137,32 @@ fn assert_the_dead_rest(told: &dyn Recording) {
                 Endpoint::Replica(replica)
             }
             // A copy that a step or the link makes is nobody's action.
-            EventKind::Sent(message) if !told.label(message).ends_with("(copy)") => told.journey(message).from,
-            EventKind::Delivered(message) => told.journey(message).to,
+            EventKind::Sent(message) if !recording.label(message).ends_with("(copy)") => {
+                recording.journey(message).from
+            }
+            EventKind::Delivered(message) => recording.journey(message).to,
             _ => continue,
         };
         if let Endpoint::Replica(replica) = actor {
-            assert!(is_up[usize::from(replica)], "{} {}", event.at.0, told.sentence(event));
+            assert!(is_up[usize::from(replica)], "{} {}", event.at.0, recording.sentence(event));
         }
     }
 }
 
 /// The order in which the messages of each link arrived.
-fn arrivals(told: &dyn Recording) -> BTreeMap<(usize, usize), Vec<MessageId>> {
+fn arrivals(recording: &dyn Recording) -> BTreeMap<(usize, usize), Vec<MessageId>> {
     let mut arrivals: BTreeMap<_, Vec<MessageId>> = BTreeMap::new();
-    for event in told.events() {
+    for event in recording.events() {
         if let EventKind::Delivered(message) = event.what {
-            let journey = told.journey(message);
+            let journey = recording.journey(message);
             arrivals.entry((journey.from.index(), journey.to.index())).or_default().push(message);
         }
     }
     arrivals
 }
 
-fn events_until(told: &dyn Recording, until: Tick) -> Vec<Event> {
-    told.events().iter().filter(|event| event.at <= until).copied().collect()
+fn events_until(recording: &dyn Recording, until: Tick) -> Vec<Event> {
+    recording.events().iter().filter(|event| event.at <= until).copied().collect()
 }
 
 /// The run of a scenario whose protocol is Raft.
@@ -211,8 +213,8 @@ proptest! {
         let scenario = then(&scenario, &["90 heal"]);
         let longer = then(&scenario, &[&step]);
         let at = parse(&longer.text()).1.steps.last().map_or(Tick::ZERO, |step| step.at);
-        let before = |told: &dyn Recording| {
-            told.events().iter().filter(|event| event.at < at).copied().collect::<Vec<Event>>()
+        let before = |recording: &dyn Recording| {
+            recording.events().iter().filter(|event| event.at < at).copied().collect::<Vec<Event>>()
         };
         assert_eq!(before(&*run(&scenario).told), before(&*run(&longer).told));
     }

@@ -3,7 +3,7 @@
 use expect_test::{Expect, expect};
 use faultline_model::job::{self, Job};
 use faultline_model::placement::rebalance::{
-    Change, Flow, MigrationSource, Outcome, SCHEMES, Scheme, Setup, Stage, compare, parse_changes, plan,
+    Change, Flow, MigrationSource, RebalanceOutcome, SCHEMES, Scheme, Setup, Stage, compare, parse_changes, plan,
 };
 use faultline_model::placement::ring::{Node, equal_nodes};
 use proptest::prelude::*;
@@ -19,7 +19,7 @@ fn setup(scheme: &str, changes: &str) -> Setup {
     }
 }
 
-fn outcome(setup: &Setup) -> Outcome {
+fn outcome(setup: &Setup) -> RebalanceOutcome {
     job::run(plan(setup).expect("a plan"))
 }
 

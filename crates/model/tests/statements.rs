@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use expect_test::{Expect, expect};
 use faultline_model::statements::{
-    LINES_MAX, LogKind, Outcome, Row, STORAGE_VERSION, Script, Setting, Substitutes, Table, parse_script, run,
+    LINES_MAX, LogKind, ReplayOutcome, Row, STORAGE_VERSION, Script, Setting, Substitutes, Table, parse_script, run,
 };
 use proptest::prelude::*;
 
@@ -17,12 +17,12 @@ fn check(script: &str, kind: LogKind, expect: Expect) {
     expect.assert_eq(&told(&go(script, Setting { n_followers: 1, ..Setting::new(kind, 7) })));
 }
 
-fn go(script: &str, setting: Setting) -> Outcome {
+fn go(script: &str, setting: Setting) -> ReplayOutcome {
     let script: Script = script.parse().expect("a script");
     run(&script, &setting)
 }
 
-fn told(outcome: &Outcome) -> String {
+fn told(outcome: &ReplayOutcome) -> String {
     let mut text = String::new();
     for line in &outcome.log {
         let transaction = line.transaction.map_or(String::new(), |number| format!("T{number} "));

@@ -112,7 +112,7 @@ fn Breakable<C: Scripted + 'static>(BreakableProps { scene, search, view }: &Bre
 /// How long the run is if it breaks the promise.
 fn own_length(system: &System, property: Property) -> Option<(usize, usize)> {
     let experiment = &system.experiment;
-    experiment.breaks(property).then(|| length(&*experiment.told))
+    experiment.breaks(property).then(|| length(&*experiment.recording))
 }
 
 /// The button, behind what is to be said of the reader's own run.
@@ -195,7 +195,7 @@ pub mod testing {
             let link = config.to_query();
             let experiment = experiment(&C::from_query(&link).0);
             assert!(experiment.breaks(*property), "{property}: {link}");
-            assert_eq!(length(&*experiment.told), counted, "{property}: {link}");
+            assert_eq!(length(&*experiment.recording), counted, "{property}: {link}");
             true
         };
         properties.into_iter().filter(is_broken).collect()

@@ -105,7 +105,7 @@ impl<C: Scripted> Scene<C> {
     fn tables(&self) -> Html {
         let table = |system: &System, _: &'static str| {
             let name = if self.systems.len() > 1 { system.name } else { "" };
-            let state = ClusterState::at(system.film.told(), self.playhead.at);
+            let state = ClusterState::at(system.film.recording(), self.playhead.at);
             replica_table(name, &state, &held_details(&(system.held_at)(self.playhead.at)))
         };
         self.renderings(table)

@@ -143,7 +143,7 @@ impl<C: Scripted> Scene<C> {
         let (setter, film, n_systems) = (self.selection.setter(), system.film.clone(), self.systems.len());
         let shared = move |selected: Selected| match selected {
             Selected::Message(message) if n_systems > 1 => {
-                let journey = film.told().journeys().get(message.0 as usize)?;
+                let journey = film.recording().journeys().get(message.0 as usize)?;
                 Some(Selected::Link(journey.from, journey.to))
             }
             other => Some(other),

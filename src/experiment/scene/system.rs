@@ -51,7 +51,7 @@ impl System {
         kinds: &'static [Kind],
         held_at: Rc<dyn Fn(Tick) -> Held>,
     ) -> System {
-        let film = Film::of(experiment.told.clone());
+        let film = Film::of(experiment.recording.clone());
         System { name, experiment, film, kinds, sites: None, held_at }
     }
 

@@ -60,7 +60,7 @@ pub struct Telling {
 
 /// What is in the place of a run.
 #[derive(Clone, Copy, PartialEq)]
-enum Run {
+enum RunState {
     Plays,
     /// It was stopped before its end.
     Stands,
@@ -109,13 +109,13 @@ impl Telling {
         let step = self.steps[at];
         let run = self.run();
         let question = at.checked_sub(1).filter(|before| self.steps[*before].is_question());
-        let is_over = run == Run::IsOver;
+        let is_over = run == RunState::IsOver;
         let text = if is_over && !step.then.is_empty() { step.then } else { step.say };
         let next = match run {
-            Run::Plays => Some((SKIP, self.play_to_end())),
-            Run::Stands => Some((GO_ON, self.go_on())),
-            Run::IsOver if at + 1 < self.steps.len() => Some((step.next, self.to(at + 1))),
-            Run::IsOver => self.after_the_last(step),
+            RunState::Plays => Some((SKIP, self.play_to_end())),
+            RunState::Stands => Some((GO_ON, self.go_on())),
+            RunState::IsOver if at + 1 < self.steps.len() => Some((step.next, self.to(at + 1))),
+            RunState::IsOver => self.after_the_last(step),
         };
         Screen {
             said: said(text),
@@ -131,9 +131,9 @@ impl Telling {
     fn own(&self) -> Screen {
         let run = self.run();
         let next = self.playhead.as_ref().map(|_| match run {
-            Run::Plays => (SKIP, self.play_to_end()),
-            Run::Stands => (GO_ON, self.go_on()),
-            Run::IsOver => (AGAIN, self.go_on()),
+            RunState::Plays => (SKIP, self.play_to_end()),
+            RunState::Stands => (GO_ON, self.go_on()),
+            RunState::IsOver => (AGAIN, self.go_on()),
         });
         let shown = present::shown(&self.site).unwrap_or_default();
         let challenge = content::challenges_of(self.lab).iter().find(|challenge| challenge.id == shown);
@@ -202,12 +202,12 @@ impl Telling {
         self.part.and_then(|part| part.from).unwrap_or_default()
     }
 
-    fn run(&self) -> Run {
+    fn run(&self) -> RunState {
         match &self.playhead {
-            Some(playhead) if playhead.at >= self.until(playhead) => Run::IsOver,
-            Some(playhead) if playhead.is_playing => Run::Plays,
-            Some(_) => Run::Stands,
-            None => Run::IsOver,
+            Some(playhead) if playhead.at >= self.until(playhead) => RunState::IsOver,
+            Some(playhead) if playhead.is_playing => RunState::Plays,
+            Some(_) => RunState::Stands,
+            None => RunState::IsOver,
         }
     }
 
@@ -240,12 +240,12 @@ impl Telling {
         (playhead.at > from).then(|| Callback::from(move |_| playhead.go_back(by, from)))
     }
 
-    fn pause(&self, run: Run) -> Option<Callback<MouseEvent>> {
+    fn pause(&self, run: RunState) -> Option<Callback<MouseEvent>> {
         let playhead = self.playhead.clone()?;
         match run {
-            Run::Plays => Some(Callback::from(move |_| playhead.go(playhead.now()))),
-            Run::Stands => Some(self.go_on()),
-            Run::IsOver => None,
+            RunState::Plays => Some(Callback::from(move |_| playhead.go(playhead.now()))),
+            RunState::Stands => Some(self.go_on()),
+            RunState::IsOver => None,
         }
     }
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::alarm::{Outcome, RULES, Settings};
+use faultline_model::alarm::{AlarmOutcome, RULES, Settings};
 use yew::prelude::*;
 
 use super::challenge::condition;
@@ -25,14 +25,14 @@ const QUIET_DRAWER: &str = "drawer-quiet";
 
 /// A run with the settings that it is the run of.
 #[derive(Clone)]
-pub struct Run {
+pub struct AlarmRun {
     pub session: Session<AlarmConfig>,
-    pub outcome: Rc<Outcome>,
+    pub outcome: Rc<AlarmOutcome>,
     pub facts: Rc<Facts>,
 }
 
 /// What the parts below and beside the picture are made from.
-pub type AlarmVisit = FilmVisit<Run>;
+pub type AlarmVisit = FilmVisit<AlarmRun>;
 
 /// What the alarms promised, in a line that unfolds.
 pub fn promises(of: &AlarmVisit) -> Html {
@@ -71,7 +71,7 @@ fn marked(AlarmVisit { run, .. }: &AlarmVisit) -> Html {
     challenges(super::LAB.id, |name, value| condition(name, value, &run.session.config.run, &run.facts))
 }
 
-fn results(AlarmVisit { run: Run { session, outcome, facts }, .. }: &AlarmVisit) -> Html {
+fn results(AlarmVisit { run: AlarmRun { session, outcome, facts }, .. }: &AlarmVisit) -> Html {
     let settings = &session.config.run;
     let all = words::results(settings, facts).into_iter().map(|[name, result]| row(name, vec![result]));
     let rules = words::by_rule(settings, outcome, facts).into_iter();

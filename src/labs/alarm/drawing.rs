@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::alarm::{Outcome, Settings};
+use faultline_model::alarm::{AlarmOutcome, Settings};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
@@ -22,13 +22,13 @@ const WAVES: &str = "M-19-12Q-24 0-19 12M-27-17Q-34 0-27 17M19-12Q24 0 19 12M27-
 /// What is drawn of a run, wherever its playhead is.
 pub struct Drawing {
     settings: Settings,
-    outcome: Rc<Outcome>,
+    outcome: Rc<AlarmOutcome>,
     layout: &'static Layout,
     curves: Curves,
 }
 
 impl Drawing {
-    pub fn new(settings: &Settings, outcome: &Rc<Outcome>, facts: &Facts, is_narrow: bool) -> Drawing {
+    pub fn new(settings: &Settings, outcome: &Rc<AlarmOutcome>, facts: &Facts, is_narrow: bool) -> Drawing {
         let layout = if is_narrow { &TALL } else { &WIDE };
         let curves = curves(settings, outcome, facts, layout);
         Drawing { settings: settings.clone(), outcome: outcome.clone(), layout, curves }

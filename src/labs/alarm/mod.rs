@@ -17,7 +17,7 @@ mod words;
 
 use yew::{Html, html};
 
-use super::{Exhibit, Report, Shown};
+use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
 use crate::kit::film_stage;
 use crate::kit::later::later;
@@ -48,10 +48,10 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: Shown = alarm_picture::alarm_still(still); }
+later! { pub static PICTURE: PictureQuery = alarm_picture::alarm_still(still); }
 
 /// The picture of a scenario, to look at.
-fn still(shown: &Shown) -> Html {
+fn still(shown: &PictureQuery) -> Html {
     view::still_picture(&AlarmConfig::from_query(&shown.query).0, shown.room)
 }
 

@@ -1,7 +1,7 @@
 //! What is drawn of a run: how many of a month's errors are left at a moment, whether Ana sleeps, and the errors over
 //! time. Pure.
 
-use faultline_model::alarm::{Outcome, Part, RULES, Rule, Settings};
+use faultline_model::alarm::{AlarmOutcome, Part, RULES, Rule, Settings};
 use faultline_model::tick::Tick;
 
 use super::run::Facts;
@@ -81,7 +81,7 @@ pub struct Moment {
 }
 
 /// The run at a moment.
-pub fn moment(settings: &Settings, outcome: &Outcome, at: Tick) -> Moment {
+pub fn moment(settings: &Settings, outcome: &AlarmOutcome, at: Tick) -> Moment {
     let is_on = |spans: &[[Tick; 2]]| spans.iter().any(|[from, until]| (*from..*until).contains(&at));
     let watch = |(nth, rule): (usize, &Rule)| {
         let is_ringing = is_on(&outcome.rings[nth]);
@@ -141,7 +141,7 @@ pub fn y_of(ppm: u32, layout: &Layout) -> i32 {
 }
 
 /// The chart of a run.
-pub fn curves(settings: &Settings, outcome: &Outcome, facts: &Facts, layout: &Layout) -> Curves {
+pub fn curves(settings: &Settings, outcome: &AlarmOutcome, facts: &Facts, layout: &Layout) -> Curves {
     let [left, right, top, bottom] = layout.chart;
     let x = |at: Tick| x_of(at.min(settings.end), settings.end, [left, right]);
     let y = |ppm| y_of(ppm, layout);

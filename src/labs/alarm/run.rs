@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::alarm::{Outcome, QuietMonths, RULES, Run, Settings, first_after};
+use faultline_model::alarm::{AlarmJob, AlarmOutcome, QuietMonths, RULES, Settings, first_after};
 use faultline_model::job;
 use faultline_model::tick::Tick;
 
@@ -12,12 +12,12 @@ use crate::ui::diary;
 use crate::ui::film::Film;
 
 thread_local! {
-    static NEWEST: Newest<Settings, Outcome> = const { Newest::none() };
+    static NEWEST: Newest<Settings, AlarmOutcome> = const { Newest::none() };
 }
 
 /// The run of these settings.
-pub fn outcome(settings: &Settings) -> Rc<Outcome> {
-    NEWEST.with(|newest| newest.of(settings, |settings| job::run(Run::new(settings))))
+pub fn outcome(settings: &Settings) -> Rc<AlarmOutcome> {
+    NEWEST.with(|newest| newest.of(settings, |settings| job::run(AlarmJob::new(settings))))
 }
 
 /// The calls of each of a hundred months without trouble.
@@ -43,7 +43,7 @@ pub struct Facts {
 }
 
 /// What matters of a run.
-pub fn facts(settings: &Settings, outcome: &Outcome) -> Facts {
+pub fn facts(settings: &Settings, outcome: &AlarmOutcome) -> Facts {
     let (trouble, end) = (settings.trouble(), settings.end);
     let calls: Vec<[Tick; 2]> = outcome.calls().into_iter().map(|call| call.map(|at| at.min(end))).collect();
     let called_after = trouble.and_then(|[from, _]| first_after(&calls, from));
@@ -62,7 +62,7 @@ pub fn facts(settings: &Settings, outcome: &Outcome) -> Facts {
 const N_STOPS: u64 = 600;
 
 /// The run for the timeline: what happened, and moments in between, since something always goes on.
-pub fn film(settings: &Settings, outcome: &Outcome) -> Rc<Film> {
+pub fn film(settings: &Settings, outcome: &AlarmOutcome) -> Rc<Film> {
     let end = settings.end;
     let mut stops: Vec<(Tick, String)> =
         (1..=N_STOPS).map(|nth| (Tick(end.0 / N_STOPS * nth), String::new())).collect();

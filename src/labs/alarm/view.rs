@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use faultline_model::alarm::Outcome;
+use faultline_model::alarm::AlarmOutcome;
 use yew::prelude::*;
 
-use super::below::{self, AlarmVisit, Run};
+use super::below::{self, AlarmRun, AlarmVisit};
 use super::canvas::canvas;
 use super::drawing::Drawing;
 use super::run::{Facts, facts, film, outcome};
@@ -25,8 +25,8 @@ later! { static PROMISES: AlarmVisit = alarm_below::alarm_promises(below::promis
 later! { static DRAWERS: AlarmVisit = alarm_below::alarm_drawers(below::drawers); }
 
 /// A run, ready to be shown.
-struct Shown {
-    outcome: Rc<Outcome>,
+struct DrawnAlarm {
+    outcome: Rc<AlarmOutcome>,
     facts: Rc<Facts>,
     film: Rc<Film>,
     drawing: Drawing,
@@ -40,13 +40,13 @@ pub fn AlarmLab() -> Html {
         let outcome = outcome(run);
         let facts = facts(run, &outcome);
         let drawing = Drawing::new(run, &outcome, &facts, *is_narrow);
-        Shown { film: film(run, &outcome), facts: Rc::new(facts), drawing, outcome }
+        DrawnAlarm { film: film(run, &outcome), facts: Rc::new(facts), drawing, outcome }
     });
     let (promises, drawers) = (use_later(&PROMISES), use_later(&DRAWERS));
     let stage = use_stage(&session, &shown.film, &PLAN);
     let playhead = &stage.playhead;
     let picture = shown.drawing.at(playhead.at, Some(playhead), |layout| canvas(&session, layout));
-    let run = Run { session, outcome: shown.outcome.clone(), facts: shown.facts.clone() };
+    let run = AlarmRun { session, outcome: shown.outcome.clone(), facts: shown.facts.clone() };
     let visit = AlarmVisit { run, stage: stage.clone() };
     let parts = FilmParts {
         picture,

@@ -1,6 +1,6 @@
 //! All texts of the lab: labels, sentences about a moment, verdicts and the report.
 
-use faultline_model::alarm::{Closed, Outcome, RULES as ALL, Rule, Settings};
+use faultline_model::alarm::{AlarmOutcome, Closed, RULES as ALL, Rule, Settings};
 use faultline_model::maths::chance::Chance;
 use faultline_model::maths::estimates::failures_allowed;
 use faultline_model::maths::interval::Mean;
@@ -272,7 +272,7 @@ const NEVER: &str = "never";
 const NOT_YET: &str = "not within the run";
 
 /// For each rule that there is: its name, when it rang, and when it should by the formula.
-pub fn by_rule(settings: &Settings, outcome: &Outcome, facts: &Facts) -> Vec<[String; 3]> {
+pub fn by_rule(settings: &Settings, outcome: &AlarmOutcome, facts: &Facts) -> Vec<[String; 3]> {
     let after = |rings: &[[Tick; 2]]| {
         let [from, _] = facts.trouble?;
         faultline_model::alarm::first_after(rings, from)
@@ -295,7 +295,7 @@ pub fn by_rule(settings: &Settings, outcome: &Outcome, facts: &Facts) -> Vec<[St
 }
 
 /// The outcome as lines of text; what evidence is held against.
-pub fn report(settings: &Settings, outcome: &Outcome, facts: &Facts, quiet: &[u32]) -> String {
+pub fn report(settings: &Settings, outcome: &AlarmOutcome, facts: &Facts, quiet: &[u32]) -> String {
     let results = results(settings, facts).into_iter().map(|[name, result]| format!("{name}: {result}"));
     let rules = by_rule(settings, outcome, facts);
     let rules = rules.into_iter().map(|[rule, after, formula]| format!("{rule}: {after} (formula: {formula})"));

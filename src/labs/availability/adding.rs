@@ -4,7 +4,7 @@ use faultline_model::diagram::{Block, BlockPath, Diagram, Edit, Name, Part};
 use yew::prelude::*;
 
 use super::bench::Bench;
-use super::picture::{BoxVm, PictureVm, Run as Direction};
+use super::picture::{BoxVm, Direction, PictureVm};
 use super::words;
 use crate::ui::panel::button;
 use crate::values::ours;

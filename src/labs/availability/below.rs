@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::bench::Bench;
 use super::challenge::condition;
 use super::panels::{improve, nines, replicas, rhythms};
-use super::run::Run;
+use super::run::AvailabilityRun;
 use super::words;
 use super::year::simulated_year;
 use crate::kit::drawers::{Panels, challenges_drawer, drawer, moving_drawer};
@@ -19,7 +19,7 @@ use crate::ui::challenges::challenges;
 #[derive(Clone)]
 pub struct AvailabilityVisit {
     pub bench: Bench,
-    pub run: Rc<Run>,
+    pub run: Rc<AvailabilityRun>,
     pub frame: Frame,
 }
 

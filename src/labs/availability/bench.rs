@@ -3,7 +3,7 @@
 use faultline_model::diagram::{BlockPath, Edit};
 use yew::prelude::*;
 
-use super::picture::Run as Direction;
+use super::picture::Direction;
 use super::settings::AvailabilityConfig;
 use crate::kit::session::Session;
 

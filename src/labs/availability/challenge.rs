@@ -4,13 +4,13 @@ use faultline_model::decimal::Decimal;
 use faultline_model::diagram::Spec;
 use faultline_model::maths::chance::Chance;
 
-use super::run::Run;
+use super::run::AvailabilityRun;
 use super::settings::AvailabilityConfig;
 use super::words;
 use crate::ui::challenges::Condition;
 
 /// Marks one condition.
-pub fn condition(name: &str, value: &str, config: &AvailabilityConfig, run: &Run) -> Option<Condition> {
+pub fn condition(name: &str, value: &str, config: &AvailabilityConfig, run: &AvailabilityRun) -> Option<Condition> {
     let limit = || value.parse::<Decimal>().ok();
     let chance = || Some(Chance::of(&Spec::percent(limit()?).ok()?));
     let (words, is_met) = match name {

@@ -5,7 +5,7 @@ use faultline_model::maths::chance::Chance;
 use faultline_model::tick::{Period, Tick};
 use yew::prelude::*;
 
-use super::picture::Run as Direction;
+use super::picture::Direction;
 use super::words;
 use crate::ui::calendar::MONTHS;
 

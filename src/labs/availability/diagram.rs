@@ -8,14 +8,14 @@ use yew::prelude::*;
 
 use super::adding::{Spot, pluses};
 use super::outcome;
-use super::picture::{BoxVm, Face, PictureVm, Run, picture};
+use super::picture::{BoxVm, Direction, Face, PictureVm, picture};
 use super::words;
 use crate::browser;
 
 #[derive(Properties, PartialEq)]
 pub struct DiagramPictureProps {
     pub diagram: Diagram,
-    pub direction: Run,
+    pub direction: Direction,
     pub selection: BlockPath,
     /// Whether somebody has selected it.
     pub is_chosen: bool,
@@ -117,10 +117,10 @@ fn is_small(vm: &PictureVm) -> bool {
 }
 
 /// Whether the picture keeps its size and scrolls, instead of shrinking until nobody can read it.
-fn is_wide(vm: &PictureVm, direction: Run) -> bool {
+fn is_wide(vm: &PictureVm, direction: Direction) -> bool {
     match direction {
-        Run::Across => vm.width > 1_100,
-        Run::Down => vm.width > 560,
+        Direction::Across => vm.width > 1_100,
+        Direction::Down => vm.width > 560,
     }
 }
 
@@ -248,7 +248,7 @@ mod tests {
 
     fn check(path: &[u8], key: &str, expected: Option<&[u8]>) {
         let diagram: Diagram = "a 99% > (b 99% | c 99%) > d 99%".parse().expect("notation");
-        let blocks = picture(&diagram, Run::Across).blocks;
+        let blocks = picture(&diagram, Direction::Across).blocks;
         let act = key_act(&blocks, &BlockPath(path.to_vec()), key, false);
         let expected = expected.map_or(Act::None, |path| Act::Select(BlockPath(path.to_vec())));
         assert_eq!(act, expected, "{key} from {path:?}");

@@ -26,13 +26,13 @@ mod way;
 mod words;
 mod year;
 
-use super::{Exhibit, Report, Shown};
+use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
 use crate::kit::later::later;
 use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
-use picture::Run as Direction;
-use run::Run;
+use picture::Direction;
+use run::AvailabilityRun;
 use settings::AvailabilityConfig;
 use yew::{Html, html};
 
@@ -54,10 +54,10 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: Shown = availability_picture::availability_still(still); }
+later! { pub static PICTURE: PictureQuery = availability_picture::availability_still(still); }
 
 /// The picture of a scenario, to look at.
-fn still(shown: &Shown) -> Html {
+fn still(shown: &PictureQuery) -> Html {
     let direction = if shown.room.is_narrow { Direction::Down } else { Direction::Across };
     still::still_picture(&AvailabilityConfig::from_query(&shown.query).0, direction)
 }
@@ -79,6 +79,6 @@ const PARTS: &[Knob] = &[
 
 fn report(query: &str) -> Report {
     let (config, notes) = AvailabilityConfig::from_query(query);
-    let run = Run::of(&config);
+    let run = AvailabilityRun::of(&config);
     Report { text: words::report(&config, &run), fingerprint: run.fingerprint(), notes }
 }

@@ -3,7 +3,7 @@
 use faultline_model::maths::chance::Chance;
 use yew::prelude::*;
 
-use super::picture::{PictureVm, Run as Direction};
+use super::picture::{Direction, PictureVm};
 use super::words;
 use crate::ui::face::{Mood, Speaker, person, says};
 

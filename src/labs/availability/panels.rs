@@ -8,7 +8,7 @@ use faultline_model::tick::{Period, Tick};
 use yew::prelude::*;
 
 use super::bench::Bench;
-use super::run::{Run, common_cause};
+use super::run::{AvailabilityRun, common_cause};
 use super::words;
 use crate::kit::fields::field;
 use crate::ui::number::significant;
@@ -18,7 +18,7 @@ use crate::ui::table::{Row, head, row, table, text};
 use crate::values::parse_percent;
 
 /// Which component to improve first, and what a common cause takes away.
-pub fn improve(bench: &Bench, run: &Run) -> Html {
+pub fn improve(bench: &Bench, run: &AvailabilityRun) -> Html {
     let Ok(exact) = &run.exact else { return nothing() };
     let ranks = 1..=exact.components.len();
     let by_rank = ranks.flat_map(|rank| exact.components.iter().filter(move |component| component.gain_rank == rank));
@@ -102,7 +102,7 @@ fn replicas_fields(bench: &Bench, name: &Name, names: Vec<Name>) -> Html {
 }
 
 /// Reliable against available: the same availability as many short outages or as one long one.
-pub fn rhythms(run: &Run) -> Html {
+pub fn rhythms(run: &AvailabilityRun) -> Html {
     let Ok(exact) = &run.exact else { return nothing() };
     let system = exact.system;
     let rate = |(name, per_year): (&'static str, f64)| match same_availability(system, per_year) {
@@ -126,7 +126,7 @@ pub fn rhythms(run: &Run) -> Html {
 }
 
 /// The table of nines, with the system's place in it and the cell that the notes have wrong.
-pub fn nines(run: &Run) -> Html {
+pub fn nines(run: &AvailabilityRun) -> Html {
     let system = run.exact.as_ref().ok().map(|exact| exact.system);
     let nines = |n: u32| {
         let chance = Chance::from_down(words::tenth_to_the(n));

@@ -7,7 +7,7 @@ use faultline_model::diagram::{Block, BlockPath, Diagram};
 
 /// In which direction a series runs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Run {
+pub enum Direction {
     /// From left to right, for wide pages.
     Across,
     /// From top to bottom, for narrow ones.
@@ -80,13 +80,13 @@ struct Axes {
 }
 
 struct Layout {
-    run: Run,
+    run: Direction,
     boxes: Vec<BoxVm>,
     wires: Vec<[Axes; 2]>,
 }
 
 /// Lays a diagram out.
-pub fn picture(diagram: &Diagram, run: Run) -> PictureVm {
+pub fn picture(diagram: &Diagram, run: Direction) -> PictureVm {
     let mut layout = Layout { run, boxes: Vec::new(), wires: Vec::new() };
     let size = layout.size(diagram.root());
     let origin = Axes { main: MARGIN, cross: CROSS_MARGIN };
@@ -110,16 +110,16 @@ impl Layout {
     /// (x, y) of a place or (width, height) of a size.
     fn turned(&self, axes: Axes) -> (i32, i32) {
         match self.run {
-            Run::Across => (axes.main, axes.cross),
-            Run::Down => (axes.cross, axes.main),
+            Direction::Across => (axes.main, axes.cross),
+            Direction::Down => (axes.cross, axes.main),
         }
     }
 
     fn size(&self, block: &Block) -> Axes {
         match block {
             Block::Component(_) => match self.run {
-                Run::Across => Axes { main: BOX_WIDTH, cross: BOX_HEIGHT },
-                Run::Down => Axes { main: BOX_HEIGHT, cross: BOX_WIDTH },
+                Direction::Across => Axes { main: BOX_WIDTH, cross: BOX_HEIGHT },
+                Direction::Down => Axes { main: BOX_HEIGHT, cross: BOX_WIDTH },
             },
             Block::Series(members) => {
                 let sizes = members.iter().map(|member| self.size(member));
@@ -149,8 +149,8 @@ impl Layout {
     fn framed(&self, block: &Block, inner: Axes) -> Axes {
         let label = label_height(block);
         match self.run {
-            Run::Across => Axes { main: inner.main, cross: inner.cross + 2 * PAD + 2 * label },
-            Run::Down => Axes { main: inner.main + 2 * label, cross: inner.cross + 2 * PAD },
+            Direction::Across => Axes { main: inner.main, cross: inner.cross + 2 * PAD + 2 * label },
+            Direction::Down => Axes { main: inner.main + 2 * label, cross: inner.cross + 2 * PAD },
         }
     }
 
@@ -223,8 +223,8 @@ impl Layout {
         let middle = at.cross + size.cross / 2;
         let label = label_height(block);
         let (label_main, label_cross) = match self.run {
-            Run::Across => (0, label),
-            Run::Down => (label, 0),
+            Direction::Across => (0, label),
+            Direction::Down => (label, 0),
         };
         let (start, end) = (at.main, at.main + size.main);
         let widest = members.iter().map(|member| self.size(member).main).max().unwrap_or_default();

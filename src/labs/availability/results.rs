@@ -6,14 +6,14 @@ use faultline_model::maths::availability::Evaluation;
 use faultline_model::tick::Period;
 use yew::prelude::*;
 
-use super::run::{Run, shared};
+use super::run::{AvailabilityRun, shared};
 use super::settings::AvailabilityConfig;
 use super::words;
 use crate::ui::panel::{changing, fault, hint, panel};
 use crate::ui::table::{head, row, table};
 
 /// The result.
-pub fn results(config: &AvailabilityConfig, run: &Rc<Run>) -> Html {
+pub fn results(config: &AvailabilityConfig, run: &Rc<AvailabilityRun>) -> Html {
     let result = match &run.exact {
         Ok(exact) => headline(config, exact),
         Err(why) => fault(why.to_string()),

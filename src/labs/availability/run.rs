@@ -8,17 +8,20 @@ use super::settings::AvailabilityConfig;
 
 /// The outcome of a configuration.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Run {
+pub struct AvailabilityRun {
     pub exact: Result<Evaluation, EvaluateError>,
     pub simulated: Result<Simulation, SimulateError>,
 }
 
-impl Run {
+impl AvailabilityRun {
     /// Computes the closed form and the simulated years.
-    pub fn of(config: &AvailabilityConfig) -> Run {
+    pub fn of(config: &AvailabilityConfig) -> AvailabilityRun {
         let common_cause = common_cause(config);
         let settings = Settings { default_mttr: config.mttr, common_cause, ..Settings::new(config.seed) };
-        Run { exact: evaluate(&config.diagram, common_cause), simulated: simulate(&config.diagram, &settings) }
+        AvailabilityRun {
+            exact: evaluate(&config.diagram, common_cause),
+            simulated: simulate(&config.diagram, &settings),
+        }
     }
 
     /// A short name of the simulated trace; a dash where there is none.

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::diagram::{face, key, wires};
 use super::outcome;
-use super::picture::{Run as Direction, picture};
+use super::picture::{Direction, picture};
 use super::run::common_cause;
 use super::settings::AvailabilityConfig;
 use super::words;

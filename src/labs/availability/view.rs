@@ -14,9 +14,9 @@ use super::days::days;
 use super::diagram::DiagramPicture;
 use super::editor::{block_editor, notation_field, questions, toolbar};
 use super::outcome;
-use super::picture::Run as Direction;
+use super::picture::Direction;
 use super::results::results;
-use super::run::Run;
+use super::run::AvailabilityRun;
 use super::settings::AvailabilityConfig;
 use super::words;
 use crate::browser;
@@ -42,7 +42,7 @@ pub fn AvailabilityLab() -> Html {
     let story = use_story(&session);
     let direction = if frame.room.is_narrow { Direction::Down } else { Direction::Across };
     let config = session.config.clone();
-    let run = use_memo(config.clone(), Run::of);
+    let run = use_memo(config.clone(), AvailabilityRun::of);
 
     let on_select = {
         let (selection, refusal, spot) = (selection.setter(), refusal.setter(), spot.setter());
@@ -127,7 +127,7 @@ pub fn AvailabilityLab() -> Html {
 }
 
 /// What changes the diagram, and its result.
-fn changing(bench: &Bench, refusal: &str, run: &Rc<Run>) -> Html {
+fn changing(bench: &Bench, refusal: &str, run: &Rc<AvailabilityRun>) -> Html {
     html! {
         <div class="bench changing">
             <section class="stage" aria-label={words::CHANGE}>

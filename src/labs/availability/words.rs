@@ -9,7 +9,7 @@ use faultline_model::maths::rhythm::at_repair_time;
 use faultline_model::tick::{Period, Tick};
 
 use super::adding::Spot;
-use super::run::{Run, shared};
+use super::run::{AvailabilityRun, shared};
 use super::settings::AvailabilityConfig;
 use super::way::Way;
 use crate::ui::number::{counted, fixed, significant};
@@ -102,7 +102,7 @@ pub fn nines(chance: Chance) -> String {
 }
 
 /// The outcome as lines of text, fit for a document; also what evidence is held against.
-pub fn report(config: &AvailabilityConfig, run: &Run) -> String {
+pub fn report(config: &AvailabilityConfig, run: &AvailabilityRun) -> String {
     let mut lines = vec![format!("Diagram: {}", config.diagram)];
     match &run.exact {
         Ok(exact) => lines.extend(exact_lines(config, exact)),
@@ -492,7 +492,7 @@ pub fn years_sentence(simulation: &Simulation) -> String {
 }
 
 /// The closed form, beside the sample.
-pub fn closed_form(run: &Run) -> String {
+pub fn closed_form(run: &AvailabilityRun) -> String {
     match &run.exact {
         Ok(exact) => format!(
             "By formula: exactly {}, from a binary decision diagram with {} (Bryant 1986).",

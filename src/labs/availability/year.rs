@@ -5,8 +5,8 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::bench::Bench;
-use super::picture::Run as Direction;
-use super::run::Run;
+use super::picture::Direction;
+use super::run::AvailabilityRun;
 use super::words;
 use crate::kit::fields::fields;
 use crate::ui::number::fixed;
@@ -27,7 +27,7 @@ fn year_width(direction: Direction) -> f64 {
 }
 
 /// A seeded year of up and down, and many more years beside the closed form.
-pub fn simulated_year(bench: &Bench, run: &Run) -> Html {
+pub fn simulated_year(bench: &Bench, run: &AvailabilityRun) -> Html {
     let result = match &run.simulated {
         Ok(simulation) => simulated(run, simulation, year_width(bench.direction)),
         Err(why) => fault(why.to_string()),
@@ -36,7 +36,7 @@ pub fn simulated_year(bench: &Bench, run: &Run) -> Html {
     panel("year", words::YEAR, vec![result, fields, hint(words::YEAR_HINT)])
 }
 
-fn simulated(run: &Run, simulation: &Simulation, width: f64) -> Html {
+fn simulated(run: &AvailabilityRun, simulation: &Simulation, width: f64) -> Html {
     let agreement = run.exact.as_ref().map_or("", |exact| words::agreement(exact.system, simulation));
     let rows: Vec<&Bars> = std::iter::once(&simulation.system).chain(&simulation.instances).collect();
     let columns = head(&[words::COMPONENT, words::OUTAGES, words::DOWN]);

@@ -4,7 +4,7 @@ use faultline_model::queueing::limits::Limiter;
 use yew::prelude::*;
 
 use super::challenge::condition;
-use super::run::Run;
+use super::run::BalancingRun;
 use super::settings::BalancingConfig;
 use super::words;
 use crate::kit::drawers::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
@@ -17,7 +17,7 @@ use crate::ui::table::{head, row, table};
 use crate::ui::verdicts::folded_verdicts;
 
 /// What it is made from.
-pub type BalancingVisit = QueueVisit<BalancingConfig, Run>;
+pub type BalancingVisit = QueueVisit<BalancingConfig, BalancingRun>;
 
 /// What is promised of the rule, in a line that unfolds.
 pub fn promises(of: &BalancingVisit) -> Html {

@@ -2,13 +2,13 @@
 
 use faultline_model::tick::Tick;
 
-use super::run::Run;
+use super::run::BalancingRun;
 use super::settings::{BalancingConfig, Trouble};
 use super::words;
 use crate::ui::challenges::Condition;
 
 /// Marks one condition; none that this lab does not know.
-pub fn condition(name: &str, value: &str, config: &BalancingConfig, run: &Run) -> Option<Condition> {
+pub fn condition(name: &str, value: &str, config: &BalancingConfig, run: &BalancingRun) -> Option<Condition> {
     let side = run.side(config.rule);
     if name == "trouble" {
         let wanted = if value == "slow" { Trouble::Slow } else { Trouble::Fails };

@@ -11,12 +11,12 @@ mod settings;
 mod view;
 mod words;
 
-use super::{Exhibit, Report, Shown};
+use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
 use crate::kit::later::later;
 use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
-use run::Run;
+use run::BalancingRun;
 use settings::BalancingConfig;
 use yew::{Html, html};
 
@@ -43,12 +43,12 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: Shown = balancing_picture::balancing_still(still); }
+later! { pub static PICTURE: PictureQuery = balancing_picture::balancing_still(still); }
 
 /// The picture of a scenario, to look at.
-fn still(shown: &Shown) -> Html {
+fn still(shown: &PictureQuery) -> Html {
     let config = BalancingConfig::from_query(&shown.query).0;
-    view::drawn(Run::of(&config).side(config.rule), config.at, config.timeout, shown.room.is_narrow)
+    view::drawn(BalancingRun::of(&config).side(config.rule), config.at, config.timeout, shown.room.is_narrow)
 }
 
 /// What can be hidden: the parts of the page by their class, each with its heading.
@@ -64,6 +64,6 @@ const PARTS: &[Knob] = &[
 
 fn report(query: &str) -> Report {
     let (config, notes) = BalancingConfig::from_query(query);
-    let run = Run::of(&config);
+    let run = BalancingRun::of(&config);
     Report { text: words::report(&config, &run), fingerprint: run.fingerprint(), notes }
 }

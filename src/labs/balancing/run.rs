@@ -6,7 +6,7 @@ use faultline_model::job::{self, Job};
 use faultline_model::maths::interval::Mean;
 use faultline_model::maths::queueing::{choices_response, closed_paced, mean_response};
 use faultline_model::prng::{Fnv1a, short_name};
-use faultline_model::queueing::{Outcome, Paced, Rule, Setup, Simulation, Work};
+use faultline_model::queueing::{Paced, QueueOutcome, Rule, Setup, Simulation, Work};
 use faultline_model::tick::Tick;
 
 use super::settings::{BalancingConfig, RULES};
@@ -17,7 +17,7 @@ const P99: u32 = 990_000;
 
 /// What all rules came to, in the order of [`RULES`].
 #[derive(Debug, Clone, PartialEq)]
-pub struct Run {
+pub struct BalancingRun {
     pub sides: Vec<Side>,
 }
 
@@ -27,7 +27,7 @@ pub struct Side {
     pub setup: Setup,
     /// Requests a second, if they do not follow from the setup.
     pub per_s: Option<u32>,
-    pub outcome: Outcome,
+    pub outcome: QueueOutcome,
     /// The mean response in microseconds.
     pub mean: Mean,
 }
@@ -46,11 +46,11 @@ impl Compare {
 }
 
 impl Job for Compare {
-    type Output = Run;
+    type Output = BalancingRun;
 
-    fn advance(&mut self, units: u32) -> Option<Run> {
+    fn advance(&mut self, units: u32) -> Option<BalancingRun> {
         let Some((_, rule)) = RULES.get(self.sides.len()) else {
-            return Some(Run { sides: std::mem::take(&mut self.sides) });
+            return Some(BalancingRun { sides: std::mem::take(&mut self.sides) });
         };
         let paced = self.config.paced(*rule);
         let simulation = self.present.get_or_insert_with(|| Simulation::paced(&paced));
@@ -69,12 +69,12 @@ impl Job for Compare {
 }
 
 thread_local! {
-    static NEWEST: Newest<Paced, Run> = const { Newest::none() };
+    static NEWEST: Newest<Paced, BalancingRun> = const { Newest::none() };
 }
 
-impl Run {
+impl BalancingRun {
     /// All of it at once. The last run is kept: a picture that plays asks for it with every frame.
-    pub fn of(config: &BalancingConfig) -> Rc<Run> {
+    pub fn of(config: &BalancingConfig) -> Rc<BalancingRun> {
         NEWEST.with(|newest| newest.of(&config.paced(Rule::Random), |_| job::run(Compare::new(config))))
     }
 

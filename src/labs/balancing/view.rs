@@ -7,7 +7,7 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::below::{self, BalancingVisit};
-use super::run::{Compare, Run, Side};
+use super::run::{BalancingRun, Compare, Side};
 use super::settings::{BalancingConfig, RULES};
 use super::words;
 use crate::kit::later::later;
@@ -58,7 +58,7 @@ pub fn BalancingLab() -> Html {
 }
 
 /// All rules on the same requests; the one that is drawn is marked.
-fn compared(drawn: Rule, run: &Run) -> Html {
+fn compared(drawn: Rule, run: &BalancingRun) -> Html {
     let line = |((_, rule), side): (&(&str, Rule), &Side)| Row {
         class: if *rule == drawn { "here" } else { "" },
         name: text(words::rule(*rule)),

@@ -4,7 +4,7 @@ use faultline_model::queueing::limits::{Limiter, MINUTE_MS, most_within, passed}
 use faultline_model::queueing::{Rule, Work};
 use faultline_model::tick::Tick;
 
-use super::run::{Run, Side};
+use super::run::{BalancingRun, Side};
 use super::settings::{BalancingConfig, RULES, Trouble};
 use crate::ui::number::{fixed, grouped};
 use crate::ui::verdicts::{Standing, VerdictLine};
@@ -137,7 +137,7 @@ const ANSWERS: &str = "Nobody gets an error";
 const CHANCE: &str = "The rule is better than chance";
 
 /// What is promised of a rule, and whether it holds.
-pub fn verdicts(run: &Run, side: &Side) -> Vec<VerdictLine> {
+pub fn verdicts(run: &BalancingRun, side: &Side) -> Vec<VerdictLine> {
     let line = |name: &str, is_kept: bool, sentence| VerdictLine {
         name: name.to_owned(),
         standing: if is_kept { Standing::Kept } else { Standing::Broken },
@@ -185,7 +185,7 @@ pub fn limits_said(limit: u16) -> String {
 // --- Report
 
 /// The outcome in sentences.
-pub fn report(config: &BalancingConfig, run: &Run) -> String {
+pub fn report(config: &BalancingConfig, run: &BalancingRun) -> String {
     let busy = config.paced(config.rule).busy_permille();
     let mut lines = vec![format!(
         "{} servers, {} % busy; server 1 {}; {} at a time; work: {}; {}; {} requests for each rule",

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::challenge::condition;
 use super::panels::{by_size, expiry, figures, more};
-use super::run::{Done, Run};
+use super::run::{CacheRun, Done};
 use super::settings::CacheConfig;
 use super::view::SIZES_DRAWER;
 use super::words;
@@ -55,6 +55,6 @@ fn marked(CacheVisit { shown, done, .. }: &CacheVisit) -> Html {
 }
 
 /// The run that is shared: the page may still show the hits of the first requests.
-fn whole(of: &CacheVisit) -> Run {
-    if of.is_settled { of.done.run.clone() } else { Run::of(&of.session.config) }
+fn whole(of: &CacheVisit) -> CacheRun {
+    if of.is_settled { of.done.run.clone() } else { CacheRun::of(&of.session.config) }
 }

@@ -3,17 +3,17 @@
 use faultline_model::caching::Rule;
 use faultline_model::caching::morning::EMPTIED_S;
 
-use super::run::{Run, trouble};
+use super::run::{CacheRun, trouble};
 use super::settings::{CacheConfig, RULES};
 use super::words;
 use crate::ui::challenges::Condition;
 use crate::values::parse_choice;
 
 /// Marks one condition; none that this lab does not know. Of a run that shows something else, none is met.
-pub fn condition(name: &str, value: &str, config: &CacheConfig, run: &Run) -> Option<Condition> {
+pub fn condition(name: &str, value: &str, config: &CacheConfig, run: &CacheRun) -> Option<Condition> {
     let number = value.parse::<u32>().ok();
     let morning = match run {
-        Run::Morning(run) => Some(run),
+        CacheRun::Morning(run) => Some(run),
         _ => None,
     };
     let (words, is_met) = match name {
@@ -30,7 +30,7 @@ pub fn condition(name: &str, value: &str, config: &CacheConfig, run: &Run) -> Op
         "beats_lru" => {
             let rule = parse_choice(value, RULES).ok()?;
             let hits = |rule: Rule| match run {
-                Run::Steps(rules) => rules.get(rule as usize).map_or(0, |asked| words::n_hits(asked)),
+                CacheRun::Steps(rules) => rules.get(rule as usize).map_or(0, |asked| words::n_hits(asked)),
                 _ => 0,
             };
             (words::goal_beats(rule, hits(rule), hits(Rule::Lru)), hits(rule) > hits(Rule::Lru))

@@ -18,13 +18,13 @@ mod steps;
 mod view;
 mod words;
 
-use super::{Exhibit, Report, Shown};
+use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
 use crate::kit::later::later;
 use crate::kit::newest::Newest;
 use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
-use run::Run;
+use run::CacheRun;
 use settings::CacheConfig;
 use yew::{Html, html};
 
@@ -47,18 +47,18 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: Shown = cache_picture::cache_still(still); }
+later! { pub static PICTURE: PictureQuery = cache_picture::cache_still(still); }
 
 /// The picture of a scenario, to look at.
-fn still(shown: &Shown) -> Html {
+fn still(shown: &PictureQuery) -> Html {
     let config = CacheConfig::from_query(&shown.query).0;
     // A lesson draws its figure again whenever the page changes.
-    let run = DRAWN.with(|newest| newest.of(&config.scenario(), Run::of));
+    let run = DRAWN.with(|newest| newest.of(&config.scenario(), CacheRun::of));
     view::picture(&config, &run, config.at, shown.room.is_narrow, false)
 }
 
 thread_local! {
-    static DRAWN: Newest<CacheConfig, Run> = const { Newest::none() };
+    static DRAWN: Newest<CacheConfig, CacheRun> = const { Newest::none() };
 }
 
 /// What can be hidden: the parts of the page by their class, each with its heading.
@@ -76,6 +76,6 @@ const PARTS: &[Knob] = &[
 
 fn report(query: &str) -> Report {
     let (config, notes) = CacheConfig::from_query(query);
-    let run = Run::of(&config);
+    let run = CacheRun::of(&config);
     Report { text: words::report(&config, &run), fingerprint: run.fingerprint(), notes }
 }

@@ -3,7 +3,7 @@
 //!
 //! A square stands for requests: solid while somebody waits for the answer, crossed out once nobody does.
 
-use faultline_model::caching::morning::{EMPTIED_S, END_S, Outcome, Second};
+use faultline_model::caching::morning::{EMPTIED_S, END_S, MorningOutcome, Second};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
@@ -67,14 +67,14 @@ const NARROW: Layout = Layout {
 /// A moment of the morning.
 struct Moment<'a> {
     config: &'a CacheConfig,
-    run: &'a Outcome,
+    run: &'a MorningOutcome,
     at: Tick,
     second: &'a Second,
     layout: &'static Layout,
 }
 
 /// The picture at a time. Requests move while it is playing.
-pub fn picture(config: &CacheConfig, run: &Outcome, at: Tick, is_narrow: bool, is_playing: bool) -> Html {
+pub fn picture(config: &CacheConfig, run: &MorningOutcome, at: Tick, is_narrow: bool, is_playing: bool) -> Html {
     let layout = if is_narrow { &NARROW } else { &WIDE };
     let moment = Moment { config, run, at, second: second_at(run, at), layout };
     let [width, height] = layout.size;

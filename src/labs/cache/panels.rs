@@ -2,12 +2,12 @@
 
 use faultline_model::caching::Rule;
 use faultline_model::caching::hits::Counted;
-use faultline_model::caching::morning::{END_S, Outcome, PATIENCE_US};
+use faultline_model::caching::morning::{END_S, MorningOutcome, PATIENCE_US};
 use faultline_model::maths::caching::counted_share;
 use yew::prelude::*;
 
 use super::below::CacheVisit;
-use super::run::{Run, SIZES_PERCENT, compared};
+use super::run::{CacheRun, SIZES_PERCENT, compared};
 use super::settings::CacheConfig;
 use super::view::{WORK, zipf};
 use super::words;
@@ -22,7 +22,7 @@ use crate::work;
 pub fn by_size(of: &CacheVisit) -> Html {
     let bar = work::bar(&of.sizing, &WORK);
     let sized = of.sized.as_ref().and_then(|done| match &done.run {
-        Run::Rules(counted) => Some((&done.config, counted)),
+        CacheRun::Rules(counted) => Some((&done.config, counted)),
         _ => None,
     });
     let drawn = sized.map_or_else(nothing, |(config, counted)| curves(config, counted, of));
@@ -56,10 +56,10 @@ fn curves(config: &CacheConfig, counted: &[Counted], of: &CacheVisit) -> Html {
 pub fn figures(of: &CacheVisit) -> Html {
     let config = &of.shown;
     let parts = match &of.done.run {
-        Run::Morning(run) => {
+        CacheRun::Morning(run) => {
             vec![paragraph(words::whole_load(config, run)), queue(config, run, of.frame.room.is_narrow)]
         }
-        Run::Rules(counted) => {
+        CacheRun::Rules(counted) => {
             let line = |counted: &Counted| Row {
                 class: if counted.rule == config.rule { "here" } else { "" },
                 ..row(words::short(counted.rule), words::rule_cells(config, counted))
@@ -67,7 +67,7 @@ pub fn figures(of: &CacheVisit) -> Html {
             let rows = counted.iter().map(line).collect();
             vec![table(words::FIGURES, &head(&words::RULES_COLUMNS), rows), hint(words::FORMULAS)]
         }
-        Run::Steps(all) => {
+        CacheRun::Steps(all) => {
             let line = |(rule, asked): (Rule, &Vec<_>)| row(words::short(rule), vec![words::n_hits(asked).to_string()]);
             let rows = Rule::ALL.into_iter().zip(all).map(line).collect();
             vec![table(words::FIGURES, &head(&words::STEPS_COLUMNS), rows), hint(words::STEPS_HINT)]
@@ -77,7 +77,7 @@ pub fn figures(of: &CacheVisit) -> Html {
 }
 
 /// How long a request would wait at the database, over the morning.
-fn queue(config: &CacheConfig, run: &Outcome, is_narrow: bool) -> Html {
+fn queue(config: &CacheConfig, run: &MorningOutcome, is_narrow: bool) -> Html {
     let wait = |waiting: u32| f64::from(waiting) / f64::from(config.capacity);
     let points: Vec<(f64, f64)> =
         (0..).zip(&run.seconds).map(|(at, second)| (at.into(), wait(second.waiting))).collect();

@@ -2,7 +2,7 @@
 
 use faultline_model::caching::Rule;
 use faultline_model::caching::hits::{Counted, Counting, count};
-use faultline_model::caching::morning::{self, Outcome, Running, Second};
+use faultline_model::caching::morning::{self, MorningOutcome, Running, Second};
 use faultline_model::caching::walk::{Asked, walk};
 use faultline_model::job::{self, Job};
 use faultline_model::prng::{Fnv1a, short_name};
@@ -19,17 +19,17 @@ const WELL_PERCENT: u32 = 99;
 
 /// What came of a configuration.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Run {
-    Morning(Outcome),
+pub enum CacheRun {
+    Morning(MorningOutcome),
     /// Each rule, in the order of [`Rule::ALL`].
     Rules(Vec<Counted>),
     /// Each rule on the typed requests, in the same order.
     Steps(Vec<Vec<Asked>>),
 }
 
-impl Run {
+impl CacheRun {
     /// The whole run at once.
-    pub fn of(config: &CacheConfig) -> Run {
+    pub fn of(config: &CacheConfig) -> CacheRun {
         job::run(working(config, N_REQUESTS)).run
     }
 
@@ -38,14 +38,14 @@ impl Run {
         let mut hash = Fnv1a::default();
         let mut take = |numbers: &[u32]| numbers.iter().for_each(|number| hash.word((*number).into()));
         match self {
-            Run::Morning(run) => {
+            CacheRun::Morning(run) => {
                 take(&[run.rate, run.warm_ppm]);
                 for second in &run.seconds {
                     take(&[second.hits, second.in_time, second.refused, second.waiting, second.cached]);
                 }
             }
-            Run::Rules(rules) => rules.iter().for_each(|counted| take(&counted.hits)),
-            Run::Steps(rules) => {
+            CacheRun::Rules(rules) => rules.iter().for_each(|counted| take(&counted.hits)),
+            CacheRun::Steps(rules) => {
                 for asked in rules.iter().flatten() {
                     take(&[asked.key, asked.is_hit.into(), asked.thrown_out.map_or(0, |key| key + 1)]);
                 }
@@ -58,7 +58,7 @@ impl Run {
 /// A run with what it was made from.
 pub struct Done {
     pub config: CacheConfig,
-    pub run: Run,
+    pub run: CacheRun,
 }
 
 /// The work of a run, in which the rules get so many requests.
@@ -108,9 +108,9 @@ impl Job for Working {
 
     fn advance(&mut self, units: u32) -> Option<Done> {
         let run = match &mut self.job {
-            Step::Morning(running) => running.advance(units).map(Run::Morning),
-            Step::Rules(counting) => counting.advance(units).map(Run::Rules),
-            Step::Typed(steps) => Some(Run::Steps(std::mem::take(steps))),
+            Step::Morning(running) => running.advance(units).map(CacheRun::Morning),
+            Step::Rules(counting) => counting.advance(units).map(CacheRun::Rules),
+            Step::Typed(steps) => Some(CacheRun::Steps(std::mem::take(steps))),
         };
         run.map(|run| Done { config: self.config.clone(), run })
     }
@@ -125,7 +125,7 @@ impl Job for Working {
 }
 
 /// What happened in the second up to a time.
-pub fn second_at(run: &Outcome, at: Tick) -> &Second {
+pub fn second_at(run: &MorningOutcome, at: Tick) -> &Second {
     let second = (at.0 / Tick::SECOND.0) as usize;
     &run.seconds[second.min(run.seconds.len() - 1)]
 }
@@ -137,7 +137,7 @@ pub fn is_well(second: &Second) -> bool {
 
 /// The first second in which readers are not answered, and the first one from which on all are again; none if that
 /// never comes.
-pub fn trouble(run: &Outcome) -> Option<(u32, Option<u32>)> {
+pub fn trouble(run: &MorningOutcome) -> Option<(u32, Option<u32>)> {
     let first = run.seconds.iter().position(|second| !is_well(second))?;
     let last = run.seconds.iter().rposition(|second| !is_well(second))?;
     let end = last + 1;
@@ -149,14 +149,14 @@ mod tests {
     use super::*;
     use crate::kit::setting::Config;
 
-    fn run(query: &str) -> Run {
-        Run::of(&CacheConfig::from_query(query).0)
+    fn run(query: &str) -> CacheRun {
+        CacheRun::of(&CacheConfig::from_query(query).0)
     }
 
     #[test]
     fn a_good_cache_does_not_come_back_and_a_worse_one_does() {
         let trouble_of = |query| match run(query) {
-            Run::Morning(run) => trouble(&run),
+            CacheRun::Morning(run) => trouble(&run),
             other => panic!("{other:?}"),
         };
         assert_eq!(trouble_of("room=1000"), None);
@@ -174,8 +174,8 @@ mod tests {
         for (one, other) in same {
             let [one, other] = [one, other].map(|query| CacheConfig::from_query(query).0);
             assert_eq!(one.scenario(), other.scenario());
-            assert_eq!(Run::of(&one).fingerprint(), Run::of(&other).fingerprint());
-            assert_eq!(Run::of(&one).fingerprint(), Run::of(&one.scenario()).fingerprint());
+            assert_eq!(CacheRun::of(&one).fingerprint(), CacheRun::of(&other).fingerprint());
+            assert_eq!(CacheRun::of(&one).fingerprint(), CacheRun::of(&one.scenario()).fingerprint());
         }
     }
 }

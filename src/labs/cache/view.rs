@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::below::{self, CacheVisit};
 use super::film::film;
-use super::run::{Done, N_REQUESTS, Run, sizing, trouble, working};
+use super::run::{CacheRun, Done, N_REQUESTS, sizing, trouble, working};
 use super::settings::{CacheConfig, View, ZIPF_MAX, show_zipf};
 use super::{morning, rules, steps, words};
 use crate::kit::drawers::CHALLENGES_DRAWER;
@@ -99,11 +99,11 @@ pub fn CacheLab() -> Html {
 }
 
 /// The picture of a run.
-pub fn picture(config: &CacheConfig, run: &Run, at: Tick, is_narrow: bool, is_playing: bool) -> Html {
+pub fn picture(config: &CacheConfig, run: &CacheRun, at: Tick, is_narrow: bool, is_playing: bool) -> Html {
     match run {
-        Run::Morning(run) => morning::picture(config, run, at, is_narrow, is_playing),
-        Run::Rules(counted) => rules::picture(counted, config.rule, is_narrow),
-        Run::Steps(all) => {
+        CacheRun::Morning(run) => morning::picture(config, run, at, is_narrow, is_playing),
+        CacheRun::Rules(counted) => rules::picture(counted, config.rule, is_narrow),
+        CacheRun::Steps(all) => {
             let asked = all.get(config.rule as usize).map_or(&[][..], Vec::as_slice);
             steps::picture(&config.requests().0, config.rule, asked, is_narrow)
         }
@@ -169,9 +169,9 @@ pub fn zipf(session: &Caches) -> Html {
 /// What came of the run: promises in a line that unfolds, or a sentence.
 fn outcome(config: &CacheConfig, done: &Rc<Done>, playhead: &Playhead) -> Html {
     let run = match &done.run {
-        Run::Morning(run) => run,
-        Run::Rules(counted) => return status(words::least(counted, config.rule)),
-        Run::Steps(all) => return status(words::best_of(config.rule, all)),
+        CacheRun::Morning(run) => run,
+        CacheRun::Rules(counted) => return status(words::least(counted, config.rule)),
+        CacheRun::Steps(all) => return status(words::best_of(config.rule, all)),
     };
     if playhead.at.0 < u64::from(EMPTIED_S) * Tick::SECOND.0 {
         return status(words::spared(config, run));

@@ -2,13 +2,13 @@
 
 use faultline_model::caching::Rule;
 use faultline_model::caching::hits::Counted;
-use faultline_model::caching::morning::{EMPTIED_S, Outcome, Second};
+use faultline_model::caching::morning::{EMPTIED_S, MorningOutcome, Second};
 use faultline_model::caching::requests::{FAVOURITES, Habit, PERIOD, SCAN};
 use faultline_model::caching::walk::Asked;
 use faultline_model::maths::caching::{counted_share, expiring_counted, expiring_share, hit_share};
 use faultline_model::tick::Tick;
 
-use super::run::{N_REQUESTS, Run, second_at, trouble};
+use super::run::{CacheRun, N_REQUESTS, second_at, trouble};
 use super::settings::{CacheConfig, View, show_zipf};
 use crate::kit::numbers::Follows;
 use crate::ui::number::{fixed, grouped};
@@ -154,7 +154,7 @@ pub fn waiting(second: &Second) -> String {
 }
 
 /// A moment in a sentence.
-pub fn now(run: &Outcome, at: Tick) -> String {
+pub fn now(run: &MorningOutcome, at: Tick) -> String {
     let second = second_at(run, at);
     format!(
         "After {}, {} of the readers are answered in time, {} by the cache. At the database, {}.",
@@ -185,7 +185,7 @@ pub const ANSWERED: &str = "All readers are answered";
 pub const RECOVERS: &str = "The site recovers by itself";
 
 /// What the warm cache spares the database.
-pub fn spared(config: &CacheConfig, run: &Outcome) -> String {
+pub fn spared(config: &CacheConfig, run: &MorningOutcome) -> String {
     let reach = u64::from(run.rate) * u64::from(1_000_000 - run.warm_ppm) / 1_000_000;
     format!(
         "{} readers a second ask, and {} of them reach the database. It can answer {}.",
@@ -196,7 +196,7 @@ pub fn spared(config: &CacheConfig, run: &Outcome) -> String {
 }
 
 /// Whether readers are left without an answer.
-pub fn answered(run: &Outcome) -> String {
+pub fn answered(run: &MorningOutcome) -> String {
     let left = run.seconds.iter().map(|second| u64::from(second.asked - second.in_time)).sum::<u64>();
     match trouble(run) {
         None => "The database can take it that the cache is empty.".to_owned(),
@@ -205,7 +205,7 @@ pub fn answered(run: &Outcome) -> String {
 }
 
 /// Whether all is well again after the cache was emptied.
-pub fn recovers(run: &Outcome) -> String {
+pub fn recovers(run: &MorningOutcome) -> String {
     let last = run.seconds[run.seconds.len() - 1];
     match trouble(run) {
         None => "It never was in trouble.".to_owned(),
@@ -313,13 +313,13 @@ pub const QUEUE_SERIES: &str = "A new request would wait";
 pub const PATIENCE: &str = "Readers leave after";
 
 /// What the chart of the queue shows.
-pub fn queue_said(config: &CacheConfig, run: &Outcome) -> String {
+pub fn queue_said(config: &CacheConfig, run: &MorningOutcome) -> String {
     let longest = run.seconds.iter().map(|second| second.waiting).max().unwrap_or_default();
     format!("The longest wait at the database is {}\u{a0}s. Readers leave after one second.", longest / config.capacity)
 }
 
 /// The rule of thumb for an empty cache.
-pub fn whole_load(config: &CacheConfig, run: &Outcome) -> String {
+pub fn whole_load(config: &CacheConfig, run: &MorningOutcome) -> String {
     let (all, can) = (grouped(run.rate.into()), grouped(config.capacity.into()));
     match run.rate <= config.capacity {
         true => format!(
@@ -350,11 +350,11 @@ pub fn expiry(config: &CacheConfig) -> String {
 // --- The report
 
 /// The outcome as lines of text; what evidence is held against.
-pub fn report(config: &CacheConfig, run: &Run) -> String {
+pub fn report(config: &CacheConfig, run: &CacheRun) -> String {
     let mut lines = match run {
-        Run::Morning(run) => morning_lines(config, run),
-        Run::Rules(rules) => rule_lines(config, rules),
-        Run::Steps(rules) => step_lines(config, rules),
+        CacheRun::Morning(run) => morning_lines(config, run),
+        CacheRun::Rules(rules) => rule_lines(config, rules),
+        CacheRun::Steps(rules) => step_lines(config, rules),
     };
     lines.push(expiry(config));
     // Authors write plain spaces.
@@ -371,7 +371,7 @@ fn asked_line(config: &CacheConfig) -> String {
     format!("Requests: {keys} photos, Zipf exponent {zipf}, {habit}, seed {}", config.seed)
 }
 
-fn morning_lines(config: &CacheConfig, run: &Outcome) -> Vec<String> {
+fn morning_lines(config: &CacheConfig, run: &MorningOutcome) -> Vec<String> {
     let room = grouped(config.room.into());
     let cures =
         [(config.cures.has_short_queue, SHORT_QUEUE), (config.cures.asks_once, ONCE), (config.cures.keeps_late, LATE)];

@@ -8,14 +8,14 @@ use yew::prelude::*;
 
 use super::challenge::condition;
 use super::panels::{ca, definitions, delay, known_systems, levels, pacelc, settings};
-use super::run::{All, Run, SideRun, question};
+use super::run::{All, CapRun, SideRun, question};
 use super::settings::{CapConfig, Side, Story};
 use super::words;
 use crate::experiment::breaker::goal::challenges;
 use crate::experiment::breaker::{Quest, breakable, search};
 use crate::experiment::scene::Scene;
 use crate::experiment::seen::{Named, healing, promises_with, seen};
-use crate::experiment::words as said;
+use crate::experiment::words as labels;
 use crate::kit::drawers::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
 use crate::kit::later::later;
 use crate::kit::newest::Newest;
@@ -38,17 +38,17 @@ fn look(quest: &Quest<CapConfig>) -> Html {
 
 /// What the parts below share.
 #[derive(Clone)]
-pub struct Shown {
+pub struct CapVisit {
     pub scene: Scene<CapConfig>,
     pub all: Rc<All>,
-    pub run: Rc<Run>,
+    pub run: Rc<CapRun>,
 }
 
-impl Shown {
-    fn of(scene: &Scene<CapConfig>) -> Shown {
+impl CapVisit {
+    fn of(scene: &Scene<CapConfig>) -> CapVisit {
         let all = ALL.with(|newest| newest.of(&scene.config().scenario(), All::of));
         let run = Rc::new(all.shown(scene.config().show));
-        Shown { scene: scene.clone(), all, run }
+        CapVisit { scene: scene.clone(), all, run }
     }
 
     pub fn session(&self) -> &Session<CapConfig> {
@@ -77,54 +77,54 @@ pub fn scores(scene: &Scene<CapConfig>) -> Html {
     if scene.is_told() {
         return nothing();
     }
-    let shown = Shown::of(scene);
+    let shown = CapVisit::of(scene);
     let score = |side: &SideRun| html! { <p class="score">{ words::score(scene.config(), side) }</p> };
     html! { <div class={format!("systems n{}", shown.run.sides.len())}>{ for shown.run.sides.iter().map(score) }</div> }
 }
 
-static PANELS: Panels<Shown> = Panels {
+static PANELS: Panels<CapVisit> = Panels {
     drawers: &[
         challenges_drawer(marked),
-        drawer("drawer-seen", said::SEEN, results),
-        drawer("drawer-promises", said::VERDICTS, promises),
+        drawer("drawer-seen", labels::SEEN, results),
+        drawer("drawer-promises", labels::VERDICTS, promises),
         drawer("drawer-levels", words::LEVELS, compared),
         drawer("drawer-delay", words::DELAY, waiting),
         drawer("drawer-definitions", words::DEFINITIONS, meant),
-        drawer(SETTINGS_DRAWER, said::SETTINGS, settings),
+        drawer(SETTINGS_DRAWER, labels::SETTINGS, settings),
     ],
     report: |of| words::report(of.scene.config(), &of.run),
 };
 
 /// All that the lab offers.
 pub fn drawers(scene: &Scene<CapConfig>) -> Html {
-    scene.drawers(Shown::of(scene), &PANELS)
+    scene.drawers(CapVisit::of(scene), &PANELS)
 }
 
-fn results(shown: &Shown) -> Html {
+fn results(shown: &CapVisit) -> Html {
     html! { <div class="results-of-sides">{ seen(&shown.named(), shown.playhead()) }{ healing(&shown.named()) }</div> }
 }
 
 /// What each system promises, with a way to see it broken.
-fn promises(shown: &Shown) -> Html {
+fn promises(shown: &CapVisit) -> Html {
     let shown = shown.clone();
     breakable(&shown.scene.clone(), &SEARCH, move |scene, breaking| {
         html! { <div class="panels">{ promises_with(&shown.named(), &scene.playhead, breaking) }</div> }
     })
 }
 
-fn compared(shown: &Shown) -> Html {
+fn compared(shown: &CapVisit) -> Html {
     html! { <div class="panels">{ levels(shown) }</div> }
 }
 
-fn waiting(shown: &Shown) -> Html {
+fn waiting(shown: &CapVisit) -> Html {
     html! { <div class="panels">{ delay(shown) }{ pacelc(shown) }</div> }
 }
 
-fn meant(shown: &Shown) -> Html {
+fn meant(shown: &CapVisit) -> Html {
     html! { <div class="panels">{ definitions(shown) }{ ca(shown) }{ known_systems() }</div> }
 }
 
-fn marked(shown: &Shown) -> Html {
+fn marked(shown: &CapVisit) -> Html {
     let all = shown.all.clone();
     challenges(&shown.scene, &SEARCH, move |scene, name, value| condition(name, value, scene.config(), &all))
 }

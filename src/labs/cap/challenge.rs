@@ -10,7 +10,7 @@ use super::run::{All, SideRun};
 use super::settings::CapConfig;
 use super::words;
 use crate::experiment::breaker::goal;
-use crate::experiment::words as said;
+use crate::experiment::words as labels;
 use crate::ui::challenges::Condition;
 use crate::ui::cluster_state::ClusterState;
 
@@ -22,14 +22,14 @@ pub fn condition(name: &str, value: &str, config: &CapConfig, all: &All) -> Opti
         value.is_some_and(|value| if relation == Relation::Max { now <= value } else { now >= value })
     };
     if subject == "ap_converged" {
-        let now = said::converged(&all.ap.account);
-        let words = said::goal(words::GOAL_CONVERGED, "", value, now);
+        let now = labels::converged(&all.ap.account);
+        let words = labels::goal(words::GOAL_CONVERGED, "", value, now);
         return Some(Condition { words, is_met: now == value });
     }
     if subject == "cp_slowest" {
         let slowest = all.cp.account.latency.map(|latency| latency.slowest);
         let is_met = slowest.zip(ms(value)).is_some_and(|(slowest, max)| slowest <= max);
-        let words = said::goal(words::GOAL_SLOWEST, said::AT_MOST, value, &said::slowest(&all.cp.account));
+        let words = labels::goal(words::GOAL_SLOWEST, labels::AT_MOST, value, &labels::slowest(&all.cp.account));
         return Some(Condition { words, is_met });
     }
     // A promise that must be broken is one of AP's, or one of CP's: `CP available`.
@@ -38,8 +38,8 @@ pub fn condition(name: &str, value: &str, config: &CapConfig, all: &All) -> Opti
         return Some(broken);
     }
     let (said, now) = count(subject, config, all)?;
-    let relation = if relation == Relation::Max { said::AT_MOST } else { said::AT_LEAST };
-    Some(Condition { words: said::goal(said, relation, value, &now.to_string()), is_met: is_met(now) })
+    let relation = if relation == Relation::Max { labels::AT_MOST } else { labels::AT_LEAST };
+    Some(Condition { words: labels::goal(said, relation, value, &now.to_string()), is_met: is_met(now) })
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -93,11 +93,11 @@ struct Cuts(Vec<(Tick, Tick)>);
 
 impl Cuts {
     fn of(run: &SideRun) -> Cuts {
-        let told = &*run.account.experiment.told;
+        let recording = &*run.account.experiment.recording;
         let mut cuts = Vec::new();
         let mut since = None;
-        for event in told.events().iter().filter(|event| matches!(event.what, EventKind::Step(_))) {
-            match (since, is_cut(told, event.at)) {
+        for event in recording.events().iter().filter(|event| matches!(event.what, EventKind::Step(_))) {
+            match (since, is_cut(recording, event.at)) {
                 (None, true) => since = Some(event.at),
                 (Some(start), false) => {
                     cuts.push((start, event.at));
@@ -106,7 +106,7 @@ impl Cuts {
                 _ => {}
             }
         }
-        cuts.extend(since.map(|start| (start, told.end())));
+        cuts.extend(since.map(|start| (start, recording.end())));
         Cuts(cuts)
     }
 
@@ -122,9 +122,9 @@ impl Cuts {
     }
 }
 
-fn is_cut(told: &dyn Recording, at: Tick) -> bool {
-    let state = ClusterState::at(told, at);
-    let replicas = || (0..told.n_replicas()).map(Endpoint::Replica);
+fn is_cut(recording: &dyn Recording, at: Tick) -> bool {
+    let state = ClusterState::at(recording, at);
+    let replicas = || (0..recording.n_replicas()).map(Endpoint::Replica);
     replicas().any(|from| replicas().any(|to| state.is_cut(from, to)))
 }
 

@@ -12,13 +12,13 @@ mod settings;
 mod view;
 mod words;
 
-use super::{Exhibit, Report, Shown};
+use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::experiment::words as said;
+use crate::experiment::words as labels;
 use crate::kit::later::later;
 use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
-use run::Run;
+use run::CapRun;
 use settings::CapConfig;
 use yew::{Html, html};
 
@@ -40,10 +40,10 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: Shown = cap_picture::cap_still(still); }
+later! { pub static PICTURE: PictureQuery = cap_picture::cap_still(still); }
 
 /// The picture of a scenario, to look at.
-fn still(shown: &Shown) -> Html {
+fn still(shown: &PictureQuery) -> Html {
     crate::living::still::<CapConfig>(shown)
         .unwrap_or_else(|| view::still_picture(&CapConfig::from_query(&shown.query).0, shown.room))
 }
@@ -51,10 +51,10 @@ fn still(shown: &Shown) -> Html {
 /// What can be hidden: the parts of the page by their class, each with its heading.
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
-    ("act", said::DEEDS),
-    ("seen", said::SEEN),
-    ("healing", said::HEALING),
-    ("promises", said::VERDICTS),
+    ("act", labels::DEEDS),
+    ("seen", labels::SEEN),
+    ("healing", labels::HEALING),
+    ("promises", labels::VERDICTS),
     ("ca", words::CA),
     ("delay", words::DELAY),
     ("pacelc", words::PACELC),
@@ -62,10 +62,10 @@ const PARTS: &[Knob] = &[
     ("definitions", words::DEFINITIONS),
     ("known", words::SYSTEMS),
     ("settings", words::SETTINGS),
-    ("through-time", said::THROUGH_TIME),
-    ("log-panel", said::LOG),
-    ("held", said::HELD),
-    ("steps-panel", said::STEPS),
+    ("through-time", labels::THROUGH_TIME),
+    ("log-panel", labels::LOG),
+    ("held", labels::HELD),
+    ("steps-panel", labels::STEPS),
     labs::PREDICTIONS,
     labs::CHALLENGES,
     labs::TAKE,
@@ -76,6 +76,6 @@ fn report(query: &str) -> Report {
         return report;
     }
     let (config, notes) = CapConfig::from_query(query);
-    let run = Run::of(&config);
+    let run = CapRun::of(&config);
     Report { text: words::report(&config, &run), fingerprint: run.fingerprint(), notes }
 }

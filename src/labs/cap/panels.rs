@@ -5,12 +5,12 @@ use faultline_model::step::parse_steps;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::below::Shown;
+use super::below::CapVisit;
 use super::run::exact;
 use super::settings::{CapConfig, Show, Side};
 use super::words;
 use crate::experiment::account::Account;
-use crate::experiment::words as said;
+use crate::experiment::words as labels;
 use crate::kit::fields::fields;
 use crate::kit::session::Session;
 use crate::ui::panel::{button, hint, panel, paragraph, status};
@@ -21,7 +21,7 @@ use crate::ui::table::{head, row, table};
 const SLIDER_MAX_MS: i32 = 200;
 
 /// Asking for both, and what becomes of it when the network is cut.
-pub fn ca(shown: &Shown) -> Html {
+pub fn ca(shown: &CapVisit) -> Html {
     let ask = changing(shown.session(), |config| {
         config.show = Show::Only(Side::Ca);
         config.script.steps = config.calm().script.steps;
@@ -46,7 +46,7 @@ fn changing(session: &Session<CapConfig>, change: fn(&mut CapConfig)) -> Callbac
 }
 
 /// The same network without a cut, slower and slower or waited for less and less.
-pub fn delay(shown: &Shown) -> Html {
+pub fn delay(shown: &CapVisit) -> Html {
     let timeout = shown.session().config.timeout;
     let on_slide = {
         let session = shown.session().clone();
@@ -62,7 +62,7 @@ pub fn delay(shown: &Shown) -> Html {
         min: 5,
         max: SLIDER_MAX_MS,
         value,
-        shown: said::span(timeout),
+        shown: labels::span(timeout),
     };
     let slow = changing(shown.session(), |config| {
         config.latency = Latency::Constant(Tick(20_000));
@@ -81,28 +81,28 @@ pub fn delay(shown: &Shown) -> Html {
 }
 
 /// What an answer costs while nothing is cut.
-pub fn pacelc(shown: &Shown) -> Html {
+pub fn pacelc(shown: &CapVisit) -> Html {
     let (cp, ap) = &shown.all.calm;
     let line = |name: &'static str, of: fn(&Account) -> String| row(name, vec![of(&cp.account), of(&ap.account)]);
-    let mut rows = vec![line(words::MEDIAN, said::median), line(words::SLOWEST, said::slowest)];
+    let mut rows = vec![line(words::MEDIAN, labels::median), line(words::SLOWEST, labels::slowest)];
     if let Some((cp, ap)) = exact(&shown.session().config) {
-        rows.push(row(words::EXACT, vec![said::span(cp), said::span(ap)]));
+        rows.push(row(words::EXACT, vec![labels::span(cp), labels::span(ap)]));
     }
     let columns = head(&[words::TIMES, words::side(Side::Cp), words::side(Side::Ap)]);
     panel("pacelc", words::PACELC, vec![table(words::PACELC, &columns, rows), hint(words::PACELC_HINT)])
 }
 
 /// One run under three promises.
-pub fn levels(shown: &Shown) -> Html {
+pub fn levels(shown: &CapVisit) -> Html {
     use faultline_model::checks::Property;
     let line = |side: &Side| {
         let run = shown.all.side(*side);
         let counts = [
             run.account.n_violations(Property::NoStaleRead).to_string(),
-            said::answered(&run.account),
+            labels::answered(&run.account),
             run.account.conflicts.len().to_string(),
-            said::median(&run.account),
-            said::converged(&run.account).to_owned(),
+            labels::median(&run.account),
+            labels::converged(&run.account).to_owned(),
         ];
         row(words::side(*side), counts.to_vec())
     };
@@ -119,7 +119,7 @@ pub fn levels(shown: &Shown) -> Html {
 }
 
 /// The three words as people use them, as the theorem does, and as the runs bear them out.
-pub fn definitions(shown: &Shown) -> Html {
+pub fn definitions(shown: &CapVisit) -> Html {
     let (cp, ap) = (words::shown(&shown.all.cp), words::shown(&shown.all.ap));
     let line = |((words, cp), ap): ((&[&'static str; 3], String), String)| {
         row(words[0], vec![words[1].to_owned(), words[2].to_owned(), cp, ap])
@@ -149,7 +149,7 @@ pub fn known_systems() -> Html {
 }
 
 /// All settings that stand nowhere else on the page.
-pub fn settings(shown: &Shown) -> Html {
+pub fn settings(shown: &CapVisit) -> Html {
     let keys = ["nodes", "merge", "lat", "timeout", "sync", "seed"];
     panel("settings", words::SETTINGS, vec![fields(shown.session(), "", &keys)])
 }

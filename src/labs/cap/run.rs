@@ -17,7 +17,7 @@ use crate::experiment::{Experiment, fingerprint, held_at};
 
 /// The systems that are shown, from left to right.
 #[derive(Clone, PartialEq)]
-pub struct Run {
+pub struct CapRun {
     pub sides: Vec<SideRun>,
 }
 
@@ -49,15 +49,15 @@ pub struct Kept {
     pub was_cut: bool,
 }
 
-impl Run {
+impl CapRun {
     /// Runs the systems that the configuration shows.
-    pub fn of(config: &CapConfig) -> Run {
-        Run { sides: config.show.sides().iter().map(|side| SideRun::of(config, *side)).collect() }
+    pub fn of(config: &CapConfig) -> CapRun {
+        CapRun { sides: config.show.sides().iter().map(|side| SideRun::of(config, *side)).collect() }
     }
 
     /// The same without judging it: what the page shows first.
-    pub fn unjudged(config: &CapConfig) -> Run {
-        Run { sides: config.show.sides().iter().map(|side| SideRun::unjudged(config, *side)).collect() }
+    pub fn unjudged(config: &CapConfig) -> CapRun {
+        CapRun { sides: config.show.sides().iter().map(|side| SideRun::unjudged(config, *side)).collect() }
     }
 
     /// A short name of all traces.
@@ -80,8 +80,8 @@ impl All {
     }
 
     /// Those that are shown.
-    pub fn shown(&self, show: Show) -> Run {
-        Run { sides: show.sides().iter().map(|side| self.side(*side)).collect() }
+    pub fn shown(&self, show: Show) -> CapRun {
+        CapRun { sides: show.sides().iter().map(|side| self.side(*side)).collect() }
     }
 
     /// One of them; the levels are other names.
@@ -137,7 +137,7 @@ impl SideRun {
 
     /// How many messages a cut swallowed.
     pub fn n_cut(&self) -> usize {
-        self.account.experiment.told.journeys().iter().filter(|journey| journey.fate == Fate::Cut).count()
+        self.account.experiment.recording.journeys().iter().filter(|journey| journey.fate == Fate::Cut).count()
     }
 
     /// The sum of all withdrawals that were done.
@@ -239,7 +239,7 @@ mod tests {
     #[test]
     fn a_request_is_found_again_in_the_other_run() {
         // The refusal keeps c2 busy under CP, so that its second request begins later there.
-        let run = Run::of(&config("do=0 partition r0 r1 | r2;10 read c2 x;20 write c2 x=1;30 write c0 x=2"));
+        let run = CapRun::of(&config("do=0 partition r0 r1 | r2;10 read c2 x;20 write c2 x=1;30 write c0 x=2"));
         let [cp, ap] = run.sides.as_slice() else { panic!("CP and AP") };
         for operation in cp.account.operations() {
             let own = ap.account.counterpart(operation, cp.account.operations()).expect("the same requests");
@@ -251,9 +251,9 @@ mod tests {
     #[test]
     fn the_levels_are_the_same_systems_by_other_names() {
         let config = config("side=levels");
-        let (own, shown) = (Run::of(&config), All::of(&config).shown(config.show));
+        let (own, shown) = (CapRun::of(&config), All::of(&config).shown(config.show));
         assert_eq!(own.fingerprint(), shown.fingerprint());
-        let names = |run: &Run| run.sides.iter().map(|side| side.side).collect::<Vec<_>>();
+        let names = |run: &CapRun| run.sides.iter().map(|side| side.side).collect::<Vec<_>>();
         assert_eq!(names(&own), [Side::Weak, Side::Eventual, Side::Strong]);
         assert_eq!(names(&own), names(&shown));
     }

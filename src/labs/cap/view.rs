@@ -7,7 +7,7 @@ use faultline_model::tick::Tick;
 use yew::prelude::*;
 
 use super::below;
-use super::run::{Run, SideRun};
+use super::run::{CapRun, SideRun};
 use super::settings::{CapConfig, Side, Story};
 use super::words;
 use crate::experiment::kinds::{CONSENSUS, LEADERLESS};
@@ -41,7 +41,7 @@ pub fn CapLab() -> Html {
 fn Staged(Visit { session }: &Visit<CapConfig>) -> Html {
     let config = &session.config;
     let run = use_memo((config.scenario(), config.show), |(config, show)| {
-        Run::unjudged(&CapConfig { show: *show, ..config.clone() })
+        CapRun::unjudged(&CapConfig { show: *show, ..config.clone() })
     });
     let systems = use_memo((*run).clone(), |run| systems(config, run));
     let scene = use_scene(session, systems);
@@ -61,7 +61,7 @@ fn Staged(Visit { session }: &Visit<CapConfig>) -> Html {
 }
 
 /// What stands on the stage.
-fn systems(config: &CapConfig, run: &Run) -> Vec<System> {
+fn systems(config: &CapConfig, run: &CapRun) -> Vec<System> {
     let system = |side: &SideRun| {
         let (own, config) = (side.clone(), config.clone());
         let held_at = Rc::new(move |at| own.held_at(&config, at));
@@ -71,7 +71,7 @@ fn systems(config: &CapConfig, run: &Run) -> Vec<System> {
 }
 
 /// The systems side by side. What can be done happens to all of them; the first has the menu.
-fn pictures(scene: &CapScene, run: &Run, menu: Html) -> Html {
+fn pictures(scene: &CapScene, run: &CapRun, menu: Html) -> Html {
     let menus = std::iter::once(menu).chain(std::iter::repeat_with(nothing));
     let sides = run.sides.iter().zip(scene.systems.iter()).zip(menus);
     html! {
@@ -118,7 +118,7 @@ fn kinds(side: Side) -> &'static [Kind] {
 
 /// The pictures of a scenario, to look at.
 pub fn still_picture(config: &CapConfig, room: Room) -> Html {
-    let run = Run::of(config);
+    let run = CapRun::of(config);
     let systems = systems(config, &run);
     let at = config.shown_at(end(&films(&systems)));
     let held: Vec<_> = run.sides.iter().map(|side| held(side, config, at)).collect();

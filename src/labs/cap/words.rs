@@ -3,7 +3,7 @@
 use faultline_model::checks::{Finding, Property};
 use faultline_model::protocols::leaderless::Conflicts;
 
-use super::run::{All, Run, SideRun};
+use super::run::{All, CapRun, SideRun};
 use super::settings::{CapConfig, Show, Side, Story};
 use crate::experiment::words::{self, answered, median, slowest, span};
 
@@ -187,7 +187,7 @@ pub fn protocol(config: &CapConfig, side: Side) -> String {
 }
 
 /// The outcome as lines of text; what evidence is held against.
-pub fn report(config: &CapConfig, run: &Run) -> String {
+pub fn report(config: &CapConfig, run: &CapRun) -> String {
     let mut report = String::new();
     for side_run in &run.sides {
         let prefix = side(side_run.side);

@@ -1,6 +1,6 @@
 //! Goals that the page marks: who changes, who waits, and who keeps the decision.
 
-use faultline_model::commit::{Keeper, Run, table};
+use faultline_model::commit::{CommitRun, Keeper, table};
 
 use super::settings::CommitConfig;
 use super::words;
@@ -14,8 +14,8 @@ pub fn condition(name: &str, value: &str, config: &CommitConfig) -> Option<Condi
             let max = value.parse().ok()?;
             (words::goal_waiting(max), runs.iter().filter(|run| run.has_waiting()).count() <= max)
         }
-        "together" => (words::TOGETHER.to_owned(), runs.iter().all(Run::is_whole)),
-        "half" => (words::goal_half(), !runs.iter().all(Run::is_whole)),
+        "together" => (words::TOGETHER.to_owned(), runs.iter().all(CommitRun::is_whole)),
+        "half" => (words::goal_half(), !runs.iter().all(CommitRun::is_whole)),
         "alone" => {
             let keeper = Keeper::Coordinator;
             (words::goal_keeper(words::keeper(keeper)), config.plan.keeper == keeper)

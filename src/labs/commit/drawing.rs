@@ -3,7 +3,7 @@
 //! Solid cards have changed, empty ones have not, and a dashed card with a question mark waits. So nothing is told by
 //! colour alone.
 
-use faultline_model::commit::{Fate, Plan, Run, STEPS, Step};
+use faultline_model::commit::{CommitRun, Fate, Plan, STEPS, Step};
 use yew::prelude::*;
 
 use super::words;
@@ -57,7 +57,7 @@ const NARROW: Frame = Frame {
 };
 
 /// The picture.
-pub fn drawing(plan: &Plan, runs: &[Run], is_narrow: bool) -> Html {
+pub fn drawing(plan: &Plan, runs: &[CommitRun], is_narrow: bool) -> Html {
     let frame = if is_narrow { &NARROW } else { &WIDE };
     let Frame { width, height, head, places, coordinator, bank, letters, heads, .. } = *frame;
     let starts = [coordinator[0], bank[0], bank[0]].into_iter().zip(places);
@@ -73,7 +73,7 @@ pub fn drawing(plan: &Plan, runs: &[Run], is_narrow: bool) -> Html {
 }
 
 impl Frame {
-    fn row(&self, plan: &Plan, run: &Run, at: usize) -> Html {
+    fn row(&self, plan: &Plan, run: &CommitRun, at: usize) -> Html {
         let y = self.head + self.pitch * at as i32 + self.coordinator[1] / 2 + 6;
         let [coordinator, a, b, said] = self.places;
         let class = if run.is_whole() && !run.has_waiting() { "start good" } else { "start bad" };
@@ -93,7 +93,7 @@ impl Frame {
     }
 
     /// What the coordinator did, and where it crashed.
-    fn coordinator(&self, run: &Run, [x, y]: [i32; 2]) -> Html {
+    fn coordinator(&self, run: &CommitRun, [x, y]: [i32; 2]) -> Html {
         let [width, height] = self.coordinator;
         let n_done = run.crash.unwrap_or(STEPS.len());
         let place = |at: usize| x - 2 * self.step + at as i32 * self.step;

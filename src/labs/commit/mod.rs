@@ -11,11 +11,11 @@ mod settings;
 mod view;
 mod words;
 
-use faultline_model::commit::{Run, table};
+use faultline_model::commit::{CommitRun, table};
 use faultline_model::prng::{Fnv1a, short_name};
 use yew::{Html, html};
 
-use super::{Exhibit, Report, Shown};
+use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
 use crate::kit::later::later;
 use crate::kit::setting::{Config, lockable, n_lockable};
@@ -51,10 +51,10 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: Shown = commit_picture::commit_still(still); }
+later! { pub static PICTURE: PictureQuery = commit_picture::commit_still(still); }
 
 /// The picture of a scenario, to look at.
-fn still(shown: &Shown) -> Html {
+fn still(shown: &PictureQuery) -> Html {
     let config = CommitConfig::from_query(&shown.query).0;
     drawing::drawing(&config.plan, &runs(&config), shown.room.is_narrow)
 }
@@ -70,7 +70,7 @@ const PARTS: &[Knob] = &[
 ];
 
 /// The rows: only the first one, where no coordinator crashes.
-fn runs(config: &CommitConfig) -> Vec<Run> {
+fn runs(config: &CommitConfig) -> Vec<CommitRun> {
     let mut runs = table(&config.plan);
     if !config.has_crash {
         runs.truncate(1);
@@ -85,7 +85,7 @@ fn report(query: &str) -> Report {
 }
 
 /// A short name of what became of both banks in all rows.
-fn fingerprint(runs: &[Run]) -> String {
+fn fingerprint(runs: &[CommitRun]) -> String {
     let mut hash = Fnv1a::default();
     for fate in runs.iter().flat_map(|run| run.fates) {
         hash.word(fate as u64);

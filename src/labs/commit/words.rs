@@ -1,6 +1,6 @@
 //! The lab's labels, and its outcome in sentences.
 
-use faultline_model::commit::{Fate, Keeper, Participant, Plan, Run, STEPS, Silence, Step, table};
+use faultline_model::commit::{CommitRun, Fate, Keeper, Participant, Plan, STEPS, Silence, Step, table};
 use faultline_model::maths::commit::{any_in_doubt, in_doubt, span};
 
 use super::settings::CommitConfig;
@@ -66,7 +66,7 @@ pub fn step(step: Step) -> String {
 }
 
 /// What came of a payment, in a word or two.
-pub fn outcome(run: &Run) -> &'static str {
+pub fn outcome(run: &CommitRun) -> &'static str {
     match run.fates {
         [Fate::Waits, Fate::Waits] => "both wait",
         [Fate::Waits, _] => "A waits",
@@ -78,7 +78,7 @@ pub fn outcome(run: &Run) -> &'static str {
 }
 
 /// A row in a line: `Crash before decide: both wait`.
-pub fn line(run: &Run) -> String {
+pub fn line(run: &CommitRun) -> String {
     format!("{}: {}", place(run.crash), outcome(run))
 }
 
@@ -87,14 +87,14 @@ fn place(crash: Option<usize>) -> String {
 }
 
 /// The picture for those who do not see it.
-pub fn picture(runs: &[Run]) -> String {
+pub fn picture(runs: &[CommitRun]) -> String {
     format!("Which banks change. {}.", runs.iter().map(line).collect::<Vec<_>>().join(". "))
 }
 
 /// Both promises, each with a row that breaks it.
-pub fn promises(runs: &[Run]) -> [(&'static str, Option<String>); 2] {
-    let broken = |is_broken: fn(&Run) -> bool| runs.iter().find(|run| is_broken(run)).map(line);
-    [(TOGETHER, broken(|run| !run.is_whole())), (NO_WAITING, broken(Run::has_waiting))]
+pub fn promises(runs: &[CommitRun]) -> [(&'static str, Option<String>); 2] {
+    let broken = |is_broken: fn(&CommitRun) -> bool| runs.iter().find(|run| is_broken(run)).map(line);
+    [(TOGETHER, broken(|run| !run.is_whole())), (NO_WAITING, broken(CommitRun::has_waiting))]
 }
 
 /// What every rule comes to: a name for each column, then a row for each place of a crash.
@@ -103,7 +103,7 @@ pub fn rules(plan: &Plan) -> (Vec<&'static str>, Vec<(String, Vec<String>)>) {
     let alone = rules.map(|rule| (silence(rule), Plan { silence: rule, keeper: Keeper::Coordinator, ..*plan }));
     let all: Vec<(&str, Plan)> =
         alone.into_iter().chain([("a majority keeps it", Plan { keeper: Keeper::Majority, ..*plan })]).collect();
-    let tables: Vec<Vec<Run>> = all.iter().map(|(_, plan)| table(plan)).collect();
+    let tables: Vec<Vec<CommitRun>> = all.iter().map(|(_, plan)| table(plan)).collect();
     let row = |at: usize| {
         let outcomes = tables.iter().map(|runs| outcome(&runs[at]).to_owned());
         (place(at.checked_sub(1)), outcomes.collect())
@@ -118,7 +118,7 @@ pub fn doubt(config: &CommitConfig) -> [String; 2] {
 }
 
 /// The outcome as lines of text, fit for a document; also what evidence is held against.
-pub fn report(config: &CommitConfig, runs: &[Run]) -> String {
+pub fn report(config: &CommitConfig, runs: &[CommitRun]) -> String {
     let mut lines: Vec<String> = runs.iter().map(line).collect();
     lines.extend(promises(runs).map(|(name, broken)| {
         let verdict = if broken.is_none() { "kept" } else { "broken" };

@@ -9,13 +9,13 @@ use yew::prelude::*;
 use super::challenge::condition;
 use super::drawing::layout;
 use super::panels::{compared, in_their_labs, peers, settings, throughput, why};
-use super::run::{FAMILIES, Run};
+use super::run::{FAMILIES, FamiliesRun};
 use super::settings::FamiliesConfig;
 use super::view::is_small;
 use super::words;
 use crate::experiment::scene::Scene;
 use crate::experiment::seen::{Named, healing, promises, seen};
-use crate::experiment::words as said;
+use crate::experiment::words as labels;
 use crate::kit::drawers::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
 use crate::kit::newest::Newest;
 use crate::kit::session::Session;
@@ -28,15 +28,15 @@ use crate::values::ours;
 
 /// What the parts below share.
 #[derive(Clone)]
-pub struct Shown {
+pub struct FamiliesVisit {
     pub scene: Scene<FamiliesConfig>,
-    pub run: Rc<Run>,
+    pub run: Rc<FamiliesRun>,
 }
 
-impl Shown {
-    fn of(scene: &Scene<FamiliesConfig>) -> Shown {
-        let run = RUN.with(|newest| newest.of(&scene.config().scenario(), Run::of));
-        Shown { scene: scene.clone(), run }
+impl FamiliesVisit {
+    fn of(scene: &Scene<FamiliesConfig>) -> FamiliesVisit {
+        let run = RUN.with(|newest| newest.of(&scene.config().scenario(), FamiliesRun::of));
+        FamiliesVisit { scene: scene.clone(), run }
     }
 
     pub fn session(&self) -> &Session<FamiliesConfig> {
@@ -53,7 +53,7 @@ impl Shown {
 }
 
 thread_local! {
-    static RUN: Newest<FamiliesConfig, Run> = const { Newest::none() };
+    static RUN: Newest<FamiliesConfig, FamiliesRun> = const { Newest::none() };
 }
 
 /// Judges the runs: the pictures mark what was lost.
@@ -64,36 +64,36 @@ pub fn judged(scene: &Scene<FamiliesConfig>) -> Html {
     nothing()
 }
 
-static PANELS: Panels<Shown> = Panels {
+static PANELS: Panels<FamiliesVisit> = Panels {
     drawers: &[
         challenges_drawer(marked),
         drawer("drawer-compared", words::COMPARED, results),
-        drawer("drawer-seen", said::SEEN, answers),
+        drawer("drawer-seen", labels::SEEN, answers),
         drawer("drawer-why", words::WHY, reasons),
-        drawer(SETTINGS_DRAWER, said::SETTINGS, settings),
+        drawer(SETTINGS_DRAWER, labels::SETTINGS, settings),
     ],
     report: |of| words::report(of.scene.config(), &of.run),
 };
 
 /// All that the lab offers.
 pub fn drawers(scene: &Scene<FamiliesConfig>) -> Html {
-    scene.drawers(Shown::of(scene), &PANELS)
+    scene.drawers(FamiliesVisit::of(scene), &PANELS)
 }
 
-fn results(shown: &Shown) -> Html {
+fn results(shown: &FamiliesVisit) -> Html {
     html! { <div class="results-of-sides">{ compared(shown) }{ healing(&shown.named()) }</div> }
 }
 
-fn answers(shown: &Shown) -> Html {
+fn answers(shown: &FamiliesVisit) -> Html {
     let named = shown.named();
     html! { <div class="panels">{ seen(&named, shown.playhead()) }{ promises(&named, shown.playhead()) }</div> }
 }
 
-fn reasons(shown: &Shown) -> Html {
+fn reasons(shown: &FamiliesVisit) -> Html {
     html! { <div class="panels">{ why(shown) }{ throughput(shown) }{ peers() }{ in_their_labs() }</div> }
 }
 
-fn marked(shown: &Shown) -> Html {
+fn marked(shown: &FamiliesVisit) -> Html {
     challenges(super::LAB.id, |name, value| condition(name, value, &shown.session().config, &shown.run))
 }
 
@@ -106,7 +106,7 @@ pub fn deeds(scene: &Scene<FamiliesConfig>) -> Html {
     ];
     let offers = Offers { asks: &asks, slow: Tick(200_000), skew_us: Some(-200_000) };
     let Some(first) = scene.systems.first() else { return nothing() };
-    let layout = layout(first.film.told().n_clients(), is_small(scene.frame.room));
+    let layout = layout(first.film.recording().n_clients(), is_small(scene.frame.room));
     let place = |chosen| place_in(&layout, &first.film, chosen, scene.playhead.at);
     scene.deeds_at(&offers, &place, hint(words::FORK_HINT))
 }

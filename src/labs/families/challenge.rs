@@ -2,14 +2,14 @@
 
 use faultline_model::tick::Tick;
 
-use super::run::{FAMILIES, MEASURES, Run, count};
+use super::run::{FAMILIES, FamiliesRun, MEASURES, count};
 use super::settings::FamiliesConfig;
 use super::words;
 use crate::ui::challenges::Condition;
 use crate::values::parse_span;
 
 /// Marks one condition; none that this lab does not know.
-pub fn condition(name: &str, value: &str, config: &FamiliesConfig, run: &Run) -> Option<Condition> {
+pub fn condition(name: &str, value: &str, config: &FamiliesConfig, run: &FamiliesRun) -> Option<Condition> {
     if name == "between_min" {
         let least = parse_span(value, Tick::ZERO, Tick::MINUTE).ok()?;
         return Some(Condition { words: words::goal_between(value), is_met: config.between >= least });
@@ -40,7 +40,7 @@ mod tests {
     /// The conditions of a challenge that a link does not meet.
     fn open(id: &str, query: &str) -> Vec<String> {
         let config = FamiliesConfig::from_query(&crate::link::from_readable(query)).0;
-        let run = Run::of(&config);
+        let run = FamiliesRun::of(&config);
         let challenge = challenges_of(super::super::LAB.id).iter().find(|it| it.id == id).expect(id);
         let marked = challenge.conditions.iter().map(|(name, value)| condition(name, value, &config, &run));
         marked.flatten().filter(|it| !it.is_met).map(|it| it.words).collect()

@@ -84,7 +84,7 @@ impl Plan {
 pub fn longest(systems: &[System]) -> Tick {
     let waits = systems.iter().flat_map(|system| {
         let end = system.film.end();
-        let operations = system.film.told().operations().iter();
+        let operations = system.film.recording().operations().iter();
         operations.map(move |operation| Tick(operation.returned.unwrap_or(end).0.saturating_sub(operation.invoked.0)))
     });
     waits.max().unwrap_or_default()
@@ -135,7 +135,7 @@ pub fn beside_each_other(systems: &[System], at: Tick, is_small: bool) -> Html {
         system.experiment.verdicts();
         let moment = Moment::of(system, at);
         let view = View { name: system.name, at, longest, is_small, desk: &desk, playhead: None };
-        let layout = layout(system.film.told().n_clients(), is_small);
+        let layout = layout(system.film.recording().n_clients(), is_small);
         let transform = format!("translate({} {})", nth * step_x, nth * step_y + NAME);
         html! {
             <g key={nth} {transform}>

@@ -17,13 +17,13 @@ mod words;
 
 use yew::prelude::*;
 
-use super::{Exhibit, Report, Shown};
+use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::experiment::words as said;
+use crate::experiment::words as labels;
 use crate::kit::later::later;
 use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
-use run::Run;
+use run::FamiliesRun;
 use settings::FamiliesConfig;
 
 const LAB: Lab = content::rows::FAMILIES;
@@ -50,10 +50,10 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: Shown = families_picture::families_still(still); }
+later! { pub static PICTURE: PictureQuery = families_picture::families_still(still); }
 
 /// The picture of a scenario, to look at.
-fn still(shown: &Shown) -> Html {
+fn still(shown: &PictureQuery) -> Html {
     crate::living::still::<FamiliesConfig>(shown)
         .unwrap_or_else(|| view::still_picture(&FamiliesConfig::from_query(&shown.query).0, shown.room))
 }
@@ -61,19 +61,19 @@ fn still(shown: &Shown) -> Html {
 /// What can be hidden: the parts of the page by their class, each with its heading.
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
-    ("act", said::DEEDS),
+    ("act", labels::DEEDS),
     ("compared", words::COMPARED),
-    ("healing", said::HEALING),
-    ("seen", said::SEEN),
-    ("promises", said::VERDICTS),
+    ("healing", labels::HEALING),
+    ("seen", labels::SEEN),
+    ("promises", labels::VERDICTS),
     ("why", words::WHY),
     ("throughput", words::THROUGHPUT),
     ("peers", words::PEERS),
     ("closer", words::CLOSER),
     ("settings", words::SETTINGS),
-    ("log-panel", said::LOG),
-    ("held", said::HELD),
-    ("steps-panel", said::STEPS),
+    ("log-panel", labels::LOG),
+    ("held", labels::HELD),
+    ("steps-panel", labels::STEPS),
     labs::PREDICTIONS,
     labs::CHALLENGES,
     labs::TAKE,
@@ -84,6 +84,6 @@ fn report(query: &str) -> Report {
         return report;
     }
     let (config, notes) = FamiliesConfig::from_query(query);
-    let run = Run::of(&config);
+    let run = FamiliesRun::of(&config);
     Report { text: words::report(&config, &run), fingerprint: run.fingerprint(), notes }
 }

@@ -78,15 +78,15 @@ impl Asked {
 
 impl Moment {
     pub fn of(system: &System, at: Tick) -> Moment {
-        let (told, state) = (system.film.told(), ClusterState::on(&system.film, at));
+        let (recording, state) = (system.film.recording(), ClusterState::on(&system.film, at));
         let holdings = (system.held_at)(at);
         // What a server keeps for another one does not answer anybody.
         let served = |(held, is_up): &(Vec<Holding>, bool)| {
             (held.iter().filter(|holding| !holding.is_hint).cloned().collect(), *is_up)
         };
         let lines = held_lines(&holdings.iter().map(served).collect::<Vec<_>>());
-        let old = outdated(told, &lines, at);
-        let operations = told.operations();
+        let old = outdated(recording, &lines, at);
+        let operations = recording.operations();
         let has_one_key = operations.iter().all(|operation| operation.key == operations[0].key);
         let held = |line: &String| {
             let value = line.split_once('=').filter(|_| has_one_key).map_or(line.as_str(), |(_, value)| value);
@@ -118,7 +118,7 @@ impl Moment {
 
 /// What the people of a city asked last; first of all a write that is lost.
 fn last_asked<'a>(system: &'a System, held: &[(Vec<Holding>, bool)], city: u8, at: Tick) -> Option<&'a Operation> {
-    let operations = system.film.told().operations().iter().rev();
+    let operations = system.film.recording().operations().iter().rev();
     let own = || operations.clone().filter(|operation| operation.client % SITES == city && operation.invoked <= at);
     own().find(|operation| is_lost(system, held, operation, at)).or_else(|| own().next())
 }
@@ -167,7 +167,7 @@ fn replaced(system: &System, held: &[(Vec<Holding>, bool)], write: &Operation) -
 
 #[cfg(test)]
 mod tests {
-    use super::super::run::Run;
+    use super::super::run::FamiliesRun;
     use super::super::settings::FamiliesConfig;
     use super::*;
     use crate::kit::setting::Config;
@@ -175,7 +175,7 @@ mod tests {
     /// What everybody says at the end of a run, a line for each family.
     fn said(query: &str) -> Vec<String> {
         let config = FamiliesConfig::from_query(&crate::link::from_readable(query)).0;
-        let systems = Run::of(&config).systems(&config);
+        let systems = FamiliesRun::of(&config).systems(&config);
         let line = |system: &System| {
             system.experiment.verdicts();
             let moment = Moment::of(system, system.film.end());

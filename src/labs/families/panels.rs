@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::below::Shown;
+use super::below::FamiliesVisit;
 use super::run::{FAMILIES, Family, MEASURES};
 use super::settings::FamiliesConfig;
 use super::words;
@@ -17,7 +17,7 @@ use crate::ui::table::{head, row, table, text};
 const REPLICAS: [u32; 6] = [1, 2, 3, 5, 10, 20];
 
 /// A row a measure, a column a family.
-pub fn compared(shown: &Shown) -> Html {
+pub fn compared(shown: &FamiliesVisit) -> Html {
     let names = FAMILIES.iter().map(|family| text(words::family(*family)));
     let columns: Vec<Html> = std::iter::once(text(words::MEASURE)).chain(names).collect();
     let line = |measure| {
@@ -30,14 +30,14 @@ pub fn compared(shown: &Shown) -> Html {
 }
 
 /// The three reasons, each with its proof.
-pub fn why(shown: &Shown) -> Html {
+pub fn why(shown: &FamiliesVisit) -> Html {
     let rows =
         words::why(&shown.session().config, &shown.run).map(|[wish, brings, proof]| row(wish, vec![brings, proof]));
     panel("why", words::WHY, vec![table(words::WHY, &head(&words::WHY_COLUMNS), rows.to_vec())])
 }
 
 /// What further replicas add, by formula.
-pub fn throughput(shown: &Shown) -> Html {
+pub fn throughput(shown: &FamiliesVisit) -> Html {
     let config = &shown.session().config;
     panel(
         "throughput",
@@ -78,7 +78,7 @@ pub fn in_their_labs() -> Html {
 }
 
 /// The distance, and how each family replicates.
-pub fn settings(shown: &Shown) -> Html {
+pub fn settings(shown: &FamiliesVisit) -> Html {
     let keys = ["between", "lat", "acks", "failover", "r", "w", "conflicts", "seed"];
     panel("settings", words::SETTINGS, vec![fields(shown.session(), "", &keys)])
 }

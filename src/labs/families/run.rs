@@ -56,7 +56,7 @@ impl Measure {
 
 /// What came of the scenario under each family.
 #[derive(Clone, PartialEq)]
-pub struct Run {
+pub struct FamiliesRun {
     /// In the order of [`FAMILIES`].
     pub sides: [Account; 3],
 }
@@ -91,14 +91,14 @@ pub const MEASURES: [Measure; 8] = [
     Measure::Converged,
 ];
 
-impl Run {
+impl FamiliesRun {
     /// Runs all families.
-    pub fn of(config: &FamiliesConfig) -> Run {
-        Run { sides: FAMILIES.map(|family| account(config, family)) }
+    pub fn of(config: &FamiliesConfig) -> FamiliesRun {
+        FamiliesRun { sides: FAMILIES.map(|family| account(config, family)) }
     }
 
     /// The same without looking for conflicts, for what the page shows first.
-    pub fn without_conflicts(config: &FamiliesConfig) -> Run {
+    pub fn without_conflicts(config: &FamiliesConfig) -> FamiliesRun {
         fn of<P: Protocol + 'static>(protocol: &P, config: &FamiliesConfig) -> Account {
             Account::without_conflicts(Experiment::of(protocol, &config.setup(), SITES))
         }
@@ -107,7 +107,7 @@ impl Run {
             Family::MultiLeader => of(&config.multi_leader(), config),
             Family::Leaderless => of(&config.leaderless(), config),
         };
-        Run { sides: FAMILIES.map(side) }
+        FamiliesRun { sides: FAMILIES.map(side) }
     }
 
     /// A short name of all traces.

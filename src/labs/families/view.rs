@@ -6,12 +6,12 @@ use yew::prelude::*;
 use super::below;
 use super::drawing::{self, View, layout, longest};
 use super::moment::Moment;
-use super::run::Run;
+use super::run::FamiliesRun;
 use super::settings::FamiliesConfig;
 use super::words;
 use crate::experiment::scene::{Scene, System, Visit, end, films, use_run, use_scene};
 use crate::experiment::script::Scripted;
-use crate::experiment::words as said;
+use crate::experiment::words as labels;
 use crate::kit::frame::Page;
 use crate::kit::later::{later, use_later};
 use crate::kit::session::Session;
@@ -37,7 +37,7 @@ pub fn FamiliesLab() -> Html {
 
 #[component]
 fn Staged(Visit { session }: &Visit<FamiliesConfig>) -> Html {
-    let systems = use_memo(session.config.scenario(), |config| Run::without_conflicts(config).systems(config));
+    let systems = use_memo(session.config.scenario(), |config| FamiliesRun::without_conflicts(config).systems(config));
     let scene = use_scene(session, systems);
     let (deeds, judged, drawers) = (use_later(&DEEDS), use_later(&JUDGED), use_later(&DRAWERS));
     // First: the pictures mark what is found.
@@ -45,7 +45,7 @@ fn Staged(Visit { session }: &Visit<FamiliesConfig>) -> Html {
     let pictures = html! { <>{ pictures(&scene, deeds.of(&scene)) }{ judged }</> };
     scene.view(Page {
         class: "simulated families side-by-side",
-        names: [words::STAGE, said::BESIDE],
+        names: [words::STAGE, labels::BESIDE],
         stage: pictures,
         below: drawers.of(&scene),
         ..Page::default()
@@ -73,7 +73,7 @@ fn picture(scene: &FamiliesScene, system: &System, longest: Tick, menu: Html) ->
     let (playhead, desk) = (&scene.playhead, scene.desk(system));
     let System { film, kinds, name, .. } = system;
     let is_small = is_small(scene.frame.room);
-    let layout = layout(film.told().n_clients(), is_small);
+    let layout = layout(film.recording().n_clients(), is_small);
     let (moment, at) = (Moment::of(system, playhead.at), playhead.at);
     let view = View { name, at, longest, is_small, desk: &desk, playhead: Some(playhead) };
     let cluster = Cluster { film, kinds, holdings: &[], size: layout.size, wrong: &[], sites: None, label: name };
@@ -90,7 +90,7 @@ fn picture(scene: &FamiliesScene, system: &System, longest: Tick, menu: Html) ->
 
 /// The pictures of a scenario, to look at.
 pub fn still_picture(config: &FamiliesConfig, room: Room) -> Html {
-    let systems = Run::of(config).systems(config);
+    let systems = FamiliesRun::of(config).systems(config);
     let at = config.shown_at(end(&films(&systems)));
     drawing::beside_each_other(&systems, at, is_small(room))
 }

@@ -9,7 +9,7 @@ use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 
 use super::moment::{City, Moment, Server};
-use super::run::{FAMILIES, Family, MEASURES, Measure, Run, count};
+use super::run::{FAMILIES, FamiliesRun, Family, MEASURES, Measure, count};
 use super::settings::FamiliesConfig;
 use crate::experiment::account::Account;
 use crate::experiment::words::{self, converged, median, slowest, span};
@@ -196,17 +196,17 @@ pub fn value(config: &FamiliesConfig, of: Family, side: &Account, measure: Measu
         (_, Some(count)) => count.to_string(),
         (Measure::Median, _) => median(side),
         (Measure::Slowest, _) => slowest(side),
-        (Measure::Downtime, _) => downtime(config, of, &*side.experiment.told),
+        (Measure::Downtime, _) => downtime(config, of, &*side.experiment.recording),
         _ => converged(side).to_owned(),
     }
 }
 
 /// How long nobody led who reached the followers that must confirm a write; without leaders nobody has to.
-fn downtime(config: &FamiliesConfig, of: Family, told: &dyn Recording) -> String {
+fn downtime(config: &FamiliesConfig, of: Family, recording: &dyn Recording) -> String {
     let n_needed = if of == Family::SingleLeader { config.acks + 1 } else { 1 };
-    match reigns(told).is_empty() {
+    match reigns(recording).is_empty() {
         true => "needs no leader".to_owned(),
-        false => span(without_able_leader(told, n_needed, told.end())),
+        false => span(without_able_leader(recording, n_needed, recording.end())),
     }
 }
 
@@ -225,7 +225,7 @@ pub fn switch(is_on: bool) -> &'static str {
 }
 
 /// Why anybody replicates: the wish, what a copy brings, and the proof.
-pub fn why(config: &FamiliesConfig, run: &Run) -> [[String; 3]; 3] {
+pub fn why(config: &FamiliesConfig, run: &FamiliesRun) -> [[String; 3]; 3] {
     let near =
         format!("several leaders {}, one leader {} (median answer)", median(&run.sides[1]), median(&run.sides[0]));
     let survive = format!(
@@ -271,7 +271,7 @@ pub fn throughput(config: &FamiliesConfig) -> String {
 }
 
 /// The outcome as lines of text; what evidence is held against. Each family's lines begin with its name.
-pub fn report(config: &FamiliesConfig, run: &Run) -> String {
+pub fn report(config: &FamiliesConfig, run: &FamiliesRun) -> String {
     let mut lines = vec![
         format!("Between data centres: {}", span(config.between)),
         format!("Throughput of 3 replicas: {}", times(config, 3)),

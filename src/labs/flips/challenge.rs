@@ -1,6 +1,6 @@
 //! Goals that the page marks: which checks are fooled, which repair the message, and by how many changed bits.
 
-use faultline_model::codes::{Code, Outcome};
+use faultline_model::codes::{CheckOutcome, Code};
 
 use super::run::judge;
 use super::settings::FlipsConfig;
@@ -10,15 +10,15 @@ use crate::ui::challenges::Condition;
 /// Marks one condition; none that this lab does not know.
 pub fn condition(name: &str, value: &str, config: &FlipsConfig) -> Option<Condition> {
     let n_flips = config.arriving_flips().count_ones();
-    let all = |is_so: fn(Outcome) -> bool, say: fn(&[Code]) -> String| {
+    let all = |is_so: fn(CheckOutcome) -> bool, say: fn(&[Code]) -> String| {
         let codes = words::codes(value)?;
         let is_met = codes.iter().all(|code| is_so(judge(config, *code).0));
         Some((say(&codes), is_met))
     };
     let (words, is_met) = match name {
-        "fooled" => all(Outcome::is_fooled, words::goal_fooled)?,
-        "repaired" => all(|outcome| outcome == Outcome::Repaired, words::goal_repaired)?,
-        "noticed" => all(|outcome| outcome == Outcome::Noticed, words::goal_noticed)?,
+        "fooled" => all(CheckOutcome::is_fooled, words::goal_fooled)?,
+        "repaired" => all(|outcome| outcome == CheckOutcome::Repaired, words::goal_repaired)?,
+        "noticed" => all(|outcome| outcome == CheckOutcome::Noticed, words::goal_noticed)?,
         "flips_min" => value.parse().ok().map(|n| (words::goal_least(n), n_flips >= n))?,
         "flips_max" => value.parse().ok().map(|n| (words::goal_most(n), n_flips <= n))?,
         _ => return None,

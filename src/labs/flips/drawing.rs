@@ -2,7 +2,7 @@
 //!
 //! Changed bits are solid. So is a message that the bank trusts with reason; one that nobody sent has a frame.
 
-use faultline_model::codes::{N_CHARACTERS, Outcome};
+use faultline_model::codes::{CheckOutcome, N_CHARACTERS};
 use faultline_model::maths::codes::Part;
 use yew::prelude::*;
 
@@ -157,9 +157,9 @@ impl Frame {
         let y = first + self.check_pitch * at as i32;
         let [heads, names, verdicts, _] = self.type_sizes;
         let class = match judged.outcome {
-            Outcome::Unchanged | Outcome::Repaired => "start good",
-            Outcome::Noticed => "start",
-            Outcome::Unnoticed | Outcome::Misrepaired => "start bad",
+            CheckOutcome::Unchanged | CheckOutcome::Repaired => "start good",
+            CheckOutcome::Noticed => "start",
+            CheckOutcome::Unnoticed | CheckOutcome::Misrepaired => "start bad",
         };
         let place = |[dx, dy]: [i32; 2]| [left + dx, y + dy];
         let fooled = judged.parts.map(|parts| {

@@ -16,7 +16,7 @@ mod words;
 
 use yew::{Html, html};
 
-use super::{Exhibit, Report, Shown};
+use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
 use crate::kit::later::later;
 use crate::kit::setting::{Config, lockable, n_lockable};
@@ -45,10 +45,10 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: Shown = flips_picture::flips_still(still); }
+later! { pub static PICTURE: PictureQuery = flips_picture::flips_still(still); }
 
 /// The picture of a scenario, to look at.
-fn still(shown: &Shown) -> Html {
+fn still(shown: &PictureQuery) -> Html {
     let config = FlipsConfig::from_query(&shown.query).0;
     match config.is_long() {
         true => long::drawing(config.length, shown.room.is_narrow),

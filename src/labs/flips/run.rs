@@ -2,7 +2,7 @@
 
 use std::sync::OnceLock;
 
-use faultline_model::codes::{Block, CODES, Code, Outcome, crc};
+use faultline_model::codes::{Block, CODES, CheckOutcome, Code, crc};
 use faultline_model::maths::codes::{Parts, parts};
 use faultline_model::prng::{Fnv1a, short_name};
 
@@ -12,7 +12,7 @@ use super::settings::FlipsConfig;
 #[derive(Debug, Clone, PartialEq)]
 pub struct Judged {
     pub code: Code,
-    pub outcome: Outcome,
+    pub outcome: CheckOutcome,
     /// The message that the bank trusts, if it trusts any.
     pub trusted: Option<u64>,
     /// What comes of all ways to change as many bits; none if no bit changed.
@@ -20,7 +20,7 @@ pub struct Judged {
 }
 
 /// What comes of the message with one code, and which message the bank then trusts, if any.
-pub fn judge(config: &FlipsConfig, code: Code) -> (Outcome, Option<u64>) {
+pub fn judge(config: &FlipsConfig, code: Code) -> (CheckOutcome, Option<u64>) {
     let flips = Block { message: config.arriving_flips(), check: 0 };
     code.judge(config.message, flips, config.lost.into())
 }

@@ -1,6 +1,6 @@
 //! The lab's labels, and its outcome in sentences.
 
-use faultline_model::codes::{CODES, Code, N_CHARACTERS, Outcome};
+use faultline_model::codes::{CODES, CheckOutcome, Code, N_CHARACTERS};
 use faultline_model::maths::codes::Part;
 
 use super::run::{Judged, hidden, judged};
@@ -45,12 +45,12 @@ pub fn code(code: Code) -> &'static str {
 }
 
 /// What a receiver says.
-pub fn verdict(outcome: Outcome) -> &'static str {
+pub fn verdict(outcome: CheckOutcome) -> &'static str {
     match outcome {
-        Outcome::Unchanged | Outcome::Unnoticed => "nothing is wrong",
-        Outcome::Noticed => "something is wrong",
-        Outcome::Repaired => "repaired",
-        Outcome::Misrepaired => "repaired, wrongly",
+        CheckOutcome::Unchanged | CheckOutcome::Unnoticed => "nothing is wrong",
+        CheckOutcome::Noticed => "something is wrong",
+        CheckOutcome::Repaired => "repaired",
+        CheckOutcome::Misrepaired => "repaired, wrongly",
     }
 }
 
@@ -101,11 +101,11 @@ pub fn ways(config: &FlipsConfig) -> String {
 }
 
 /// A verdict with the sign that says whether it is right.
-pub fn signed(outcome: Outcome) -> String {
+pub fn signed(outcome: CheckOutcome) -> String {
     let sign = match outcome {
-        Outcome::Unchanged | Outcome::Repaired => '✓',
-        Outcome::Noticed => '!',
-        Outcome::Unnoticed | Outcome::Misrepaired => '✗',
+        CheckOutcome::Unchanged | CheckOutcome::Repaired => '✓',
+        CheckOutcome::Noticed => '!',
+        CheckOutcome::Unnoticed | CheckOutcome::Misrepaired => '✗',
     };
     format!("{sign} {}", verdict(outcome))
 }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::platform::Outcome;
+use faultline_model::platform::PlatformOutcome;
 use yew::prelude::*;
 
 use super::challenge::condition;
@@ -19,13 +19,13 @@ use crate::ui::verdicts::folded_verdicts;
 
 /// A run with the settings that it is the run of.
 #[derive(Clone)]
-pub struct Run {
+pub struct HealingRun {
     pub session: Session<HealingConfig>,
-    pub outcome: Rc<Outcome>,
+    pub outcome: Rc<PlatformOutcome>,
 }
 
 /// What the parts below and beside the picture are made from.
-pub type HealingVisit = FilmVisit<Run>;
+pub type HealingVisit = FilmVisit<HealingRun>;
 
 /// What the run promised, in a line that unfolds.
 pub fn promises(of: &HealingVisit) -> Html {

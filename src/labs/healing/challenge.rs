@@ -1,6 +1,6 @@
 //! Goals that the page marks.
 
-use faultline_model::platform::{Outcome, Settings};
+use faultline_model::platform::{PlatformOutcome, Settings};
 
 use super::settings::TROUBLES;
 use super::words;
@@ -8,7 +8,7 @@ use crate::ui::challenges::Condition;
 use crate::values::parse_choice;
 
 /// Marks one condition; none that this lab does not know.
-pub fn condition(name: &str, value: &str, settings: &Settings, outcome: &Outcome) -> Option<Condition> {
+pub fn condition(name: &str, value: &str, settings: &Settings, outcome: &PlatformOutcome) -> Option<Condition> {
     let number = || value.parse::<u32>().ok();
     let within = |after: Option<u32>| Some(after.is_some_and(|after| Some(after) <= number()));
     let (words, is_met) = match name {

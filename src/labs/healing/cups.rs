@@ -1,6 +1,6 @@
 //! The nodes with their pods at a moment. A pod is a cup, filled as far as it is busy; what does not fit runs over.
 
-use faultline_model::platform::{Moment, Outcome, PodMoment, Settings, Stage};
+use faultline_model::platform::{Moment, PlatformOutcome, PodMoment, Settings, Stage};
 
 use super::picture::Layout;
 
@@ -40,7 +40,7 @@ pub struct Cups {
 }
 
 impl Places {
-    pub fn new(settings: &Settings, outcome: &Outcome, layout: &Layout) -> Places {
+    pub fn new(settings: &Settings, outcome: &PlatformOutcome, layout: &Layout) -> Places {
         let [left, right, top, bottom, apart] = layout.nodes;
         let n = i32::from(settings.n_nodes);
         let apart = if n > 3 { apart / 2 } else { apart };
@@ -147,7 +147,7 @@ fn hatch(path: &mut String, [x, y]: [i32; 2], size: i32) {
 }
 
 /// The first place on its node that was free when a pod was made, by the pods' ids.
-fn places(outcome: &Outcome) -> Vec<usize> {
+fn places(outcome: &PlatformOutcome) -> Vec<usize> {
     let mut places: Vec<usize> = Vec::new();
     for moment in &outcome.moments {
         let n_known = places.len();

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_model::placement::ring::letters;
-use faultline_model::platform::{Moment, Outcome, Settings, Stage, TROUBLE_S, Trouble};
+use faultline_model::platform::{Moment, PlatformOutcome, Settings, Stage, TROUBLE_S, Trouble};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
@@ -19,14 +19,14 @@ use crate::ui::reached::{moved, reached};
 /// What is drawn of a run, wherever its playhead is.
 pub struct Drawing {
     settings: Settings,
-    outcome: Rc<Outcome>,
+    outcome: Rc<PlatformOutcome>,
     layout: &'static Layout,
     places: Places,
     curves: Curves,
 }
 
 impl Drawing {
-    pub fn new(settings: &Settings, outcome: &Rc<Outcome>, is_narrow: bool) -> Drawing {
+    pub fn new(settings: &Settings, outcome: &Rc<PlatformOutcome>, is_narrow: bool) -> Drawing {
         let layout = if is_narrow { &TALL } else { &WIDE };
         Drawing {
             settings: *settings,

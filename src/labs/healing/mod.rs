@@ -14,7 +14,7 @@ mod settings;
 mod view;
 mod words;
 
-use super::{Exhibit, Report, Shown};
+use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
 use crate::kit::film_stage;
 use crate::kit::later::later;
@@ -43,10 +43,10 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: Shown = healing_picture::healing_still(still); }
+later! { pub static PICTURE: PictureQuery = healing_picture::healing_still(still); }
 
 /// The picture of a scenario, to look at.
-fn still(shown: &Shown) -> Html {
+fn still(shown: &PictureQuery) -> Html {
     view::still_picture(&HealingConfig::from_query(&shown.query).0, shown.room)
 }
 

@@ -1,6 +1,6 @@
 //! Where things stand, and the run over time: what is answered, and what Kubernetes does meanwhile. Pure.
 
-use faultline_model::platform::{EventKind, Moment, Outcome, Settings, Stage, Trouble, Version};
+use faultline_model::platform::{EventKind, Moment, PlatformOutcome, Settings, Stage, Trouble, Version};
 
 use super::words;
 
@@ -70,7 +70,7 @@ pub struct Curves {
 }
 
 /// The chart of a run.
-pub fn curves(settings: &Settings, outcome: &Outcome, layout: &Layout) -> Curves {
+pub fn curves(settings: &Settings, outcome: &PlatformOutcome, layout: &Layout) -> Curves {
     let [left, right, top, bottom] = layout.chart;
     let end_s = i32::from(settings.end_s);
     let x = |second: usize| left + (right - left) * second as i32 / end_s;
@@ -134,7 +134,7 @@ fn doing(settings: &Settings, moment: &Moment) -> Option<Doing> {
 
 fn bars(
     settings: &Settings,
-    outcome: &Outcome,
+    outcome: &PlatformOutcome,
     x: impl Fn(usize) -> i32,
     letter: i32,
 ) -> Vec<(Doing, i32, i32, String)> {

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::platform::{Outcome, Settings, run};
+use faultline_model::platform::{PlatformOutcome, Settings, run};
 
 use super::settings::seconds;
 use crate::kit::newest::Newest;
@@ -11,16 +11,16 @@ use crate::ui::diary;
 use crate::ui::film::Film;
 
 thread_local! {
-    static NEWEST: Newest<Settings, Outcome> = const { Newest::none() };
+    static NEWEST: Newest<Settings, PlatformOutcome> = const { Newest::none() };
 }
 
 /// What a run comes to.
-pub fn outcome(settings: &Settings) -> Rc<Outcome> {
+pub fn outcome(settings: &Settings) -> Rc<PlatformOutcome> {
     NEWEST.with(|newest| newest.of(settings, run))
 }
 
 /// The run for the timeline.
-pub fn film(settings: &Settings, outcome: &Outcome) -> Rc<Film> {
+pub fn film(settings: &Settings, outcome: &PlatformOutcome) -> Rc<Film> {
     let stops = outcome.events.iter().map(|event| (seconds(event.at_s), event.what.to_string()));
     diary::film(stops.collect(), outcome.fingerprint(), seconds(settings.end_s.into()))
 }

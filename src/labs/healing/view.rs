@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use faultline_model::platform::{Outcome, TROUBLE_S};
+use faultline_model::platform::{PlatformOutcome, TROUBLE_S};
 use yew::prelude::*;
 
-use super::below::{self, HealingVisit, Run};
+use super::below::{self, HealingRun, HealingVisit};
 use super::drawing::Drawing;
 use super::run::{film, outcome};
 use super::settings::{AT, HealingConfig, seconds};
@@ -24,8 +24,8 @@ later! { static PROMISES: HealingVisit = healing_below::healing_promises(below::
 later! { static DRAWERS: HealingVisit = healing_below::healing_drawers(below::drawers); }
 
 /// A run, ready to be shown.
-struct Shown {
-    outcome: Rc<Outcome>,
+struct DrawnHealing {
+    outcome: Rc<PlatformOutcome>,
     film: Rc<Film>,
     drawing: Drawing,
 }
@@ -36,7 +36,7 @@ pub fn HealingLab() -> Html {
     let (session, room) = (use_session::<HealingConfig>(), use_room());
     let shown = use_memo((session.config.run, room.is_narrow), |(run, is_narrow)| {
         let outcome = outcome(run);
-        Shown { film: film(run, &outcome), drawing: Drawing::new(run, &outcome, *is_narrow), outcome }
+        DrawnHealing { film: film(run, &outcome), drawing: Drawing::new(run, &outcome, *is_narrow), outcome }
     });
     let (promises, drawers) = (use_later(&PROMISES), use_later(&DRAWERS));
     let stage = use_stage(&session, &shown.film, &PLAN);
@@ -44,7 +44,7 @@ pub fn HealingLab() -> Html {
     // Before that, nobody can know how long it takes.
     let healed_s = outcome.whole_after_s().max(outcome.answered_after_s()).unwrap_or(u32::MAX / 2);
     let judged_at = seconds(TROUBLE_S + healed_s).min(session.config.end());
-    let visit = HealingVisit { run: Run { session, outcome }, stage: stage.clone() };
+    let visit = HealingVisit { run: HealingRun { session, outcome }, stage: stage.clone() };
     let playhead = &stage.playhead;
     let parts = FilmParts {
         picture: shown.drawing.at(playhead.at, Some(playhead)),

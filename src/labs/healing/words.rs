@@ -1,7 +1,7 @@
 //! The lab's labels and sentences.
 
 use faultline_model::platform::closed::{answered_s, enough_s, replaced_s, update_room};
-use faultline_model::platform::{Moment, Outcome, Settings, Stage, TROUBLE_S, Trouble, Version};
+use faultline_model::platform::{Moment, PlatformOutcome, Settings, Stage, TROUBLE_S, Trouble, Version};
 use faultline_model::tick::Tick;
 
 use super::picture::Doing;
@@ -157,7 +157,7 @@ fn after(after_s: Option<u32>) -> String {
 }
 
 /// Who put it right.
-fn healer(settings: &Settings, outcome: &Outcome) -> &'static str {
+fn healer(settings: &Settings, outcome: &PlatformOutcome) -> &'static str {
     let is_healed = outcome.answered_after_s().is_some() && outcome.whole_after_s().is_some();
     match settings.trouble {
         _ if !is_healed => "nobody",
@@ -184,7 +184,7 @@ fn unhealed(settings: &Settings) -> &'static str {
 }
 
 /// What the run promised, broken promises first.
-pub fn verdicts(settings: &Settings, outcome: &Outcome) -> Vec<VerdictLine> {
+pub fn verdicts(settings: &Settings, outcome: &PlatformOutcome) -> Vec<VerdictLine> {
     let (felt_ms, whole) = (outcome.felt_ms(), outcome.whole_after_s());
     let line = |name: &str, is_kept: bool, sentence: String| VerdictLine {
         name: name.to_owned(),
@@ -207,7 +207,7 @@ pub fn verdicts(settings: &Settings, outcome: &Outcome) -> Vec<VerdictLine> {
 }
 
 /// The results of a run: a name, what it came to, and what a formula says, if there is one.
-pub fn results(settings: &Settings, outcome: &Outcome) -> Vec<[String; 3]> {
+pub fn results(settings: &Settings, outcome: &PlatformOutcome) -> Vec<[String; 3]> {
     let range = |[least, most]: [u32; 2]| {
         if least == most { format!("{most}\u{a0}s") } else { format!("{least} to {most}\u{a0}s") }
     };
@@ -253,7 +253,7 @@ pub fn results(settings: &Settings, outcome: &Outcome) -> Vec<[String; 3]> {
 }
 
 /// The outcome as lines of text; what evidence is held against.
-pub fn report(settings: &Settings, outcome: &Outcome) -> String {
+pub fn report(settings: &Settings, outcome: &PlatformOutcome) -> String {
     let results = results(settings, outcome).into_iter().map(|[name, result, closed]| match closed.as_str() {
         "" => format!("{name}: {result}"),
         closed => format!("{name}: {result} (closed form: {closed})"),

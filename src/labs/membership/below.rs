@@ -11,12 +11,12 @@ use super::crowd::Crowd;
 use super::drawing::{Moment, layout};
 use super::settings::{MembershipConfig, Way};
 use super::square::square;
-use super::view::Shown;
+use super::view::MembershipVisit;
 use super::words;
 use crate::experiment::scene::Scene;
 use crate::experiment::script::Scripted;
 use crate::experiment::stage;
-use crate::experiment::words as said;
+use crate::experiment::words as labels;
 use crate::kit::drawers::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer, moving_drawer};
 use crate::kit::fields::fields;
 use crate::ui::challenges::challenges;
@@ -29,12 +29,12 @@ use crate::ui::verdicts::folded_verdicts;
 const BELIEFS_DRAWER: &str = "drawer-beliefs";
 
 /// The promises in a line.
-pub fn promises(Shown { scene, watched }: &Shown) -> Html {
+pub fn promises(MembershipVisit { scene, watched }: &MembershipVisit) -> Html {
     let beliefs = watched.beliefs.clone();
     scene.still("promises", move |scene| folded_verdicts(&words::verdicts(&beliefs), &scene.playhead))
 }
 
-static PANELS: Panels<Shown> = Panels {
+static PANELS: Panels<MembershipVisit> = Panels {
     drawers: &[
         moving_drawer(BELIEFS_DRAWER, words::BELIEFS, beliefs),
         drawer("drawer-crowd", words::CROWD, |of| {
@@ -43,18 +43,18 @@ static PANELS: Panels<Shown> = Panels {
         challenges_drawer(|of| {
             challenges(super::LAB.id, |name, value| condition(name, value, of.scene.config(), &of.watched))
         }),
-        drawer(SETTINGS_DRAWER, said::SETTINGS, |of| settings(&of.scene)),
+        drawer(SETTINGS_DRAWER, labels::SETTINGS, |of| settings(&of.scene)),
     ],
     report: |of| words::report(of.scene.config(), &of.watched),
 };
 
 /// All that the lab offers.
-pub fn drawers(of: &Shown) -> Html {
+pub fn drawers(of: &MembershipVisit) -> Html {
     of.scene.drawers(of.clone(), &PANELS)
 }
 
 /// Who takes whom for dead at the playhead, once somebody looks.
-fn beliefs(Shown { scene, watched }: &Shown) -> Html {
+fn beliefs(MembershipVisit { scene, watched }: &MembershipVisit) -> Html {
     let (film, at) = (&scene.systems[0].film, scene.playhead.at);
     let beliefs = match scene.frame.has_open(BELIEFS_DRAWER) {
         true => square(&Moment::new(&watched.beliefs, ClusterState::on(film, at), at)),
@@ -79,7 +79,7 @@ fn settings(scene: &Scene<MembershipConfig>) -> Html {
 }
 
 /// What can be done to the cluster at the playhead.
-pub fn deeds(Shown { scene, .. }: &Shown) -> Html {
+pub fn deeds(MembershipVisit { scene, .. }: &MembershipVisit) -> Html {
     let offers = Offers { asks: &[], slow: Tick(6 * Tick::SECOND.0), skew_us: None };
     let (system, at) = (&scene.systems[0], scene.playhead.at);
     let n = usize::from(scene.config().servers);

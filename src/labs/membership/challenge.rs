@@ -7,7 +7,7 @@ use faultline_model::tick::Tick;
 use super::run::Watched;
 use super::settings::MembershipConfig;
 use super::words;
-use crate::experiment::words as said;
+use crate::experiment::words as labels;
 use crate::kit::setting::Config;
 use crate::ui::challenges::Condition;
 
@@ -15,7 +15,7 @@ use crate::ui::challenges::Condition;
 pub fn condition(name: &str, value: &str, config: &MembershipConfig, watched: &Watched) -> Option<Condition> {
     if let Some(row) = MembershipConfig::SETTINGS.iter().find(|row| row.key == name) {
         let now = row.value.write(config);
-        return Some(Condition { words: said::goal(row.label, "", value, &now), is_met: now == value });
+        return Some(Condition { words: labels::goal(row.label, "", value, &now), is_met: now == value });
     }
     let (subject, is_max) = match name.strip_suffix("_max") {
         Some(subject) => (subject, true),
@@ -28,15 +28,15 @@ pub fn condition(name: &str, value: &str, config: &MembershipConfig, watched: &W
         "crashes" => (words::GOAL_CRASHES, count(beliefs.deaths.len())),
         "known_ms" => (words::GOAL_KNOWN, lasting(slowest(&beliefs.deaths))),
         "stuck_ms" => {
-            let longest = longest_hold(&config.script.steps, watched.experiment.told.end());
+            let longest = longest_hold(&config.script.steps, watched.experiment.recording.end());
             (words::GOAL_STUCK, lasting(Some(longest)))
         }
         _ => return None,
     };
     let goal: u64 = value.parse().ok()?;
-    let relation = if is_max { said::AT_MOST } else { said::AT_LEAST };
+    let relation = if is_max { labels::AT_MOST } else { labels::AT_LEAST };
     let is_met = now.is_some_and(|now| if is_max { now <= goal } else { now >= goal });
-    Some(Condition { words: said::goal(label, relation, value, &shown), is_met })
+    Some(Condition { words: labels::goal(label, relation, value, &shown), is_met })
 }
 
 /// A time in milliseconds, and as it is shown.

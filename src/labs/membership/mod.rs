@@ -16,9 +16,9 @@ mod square;
 mod view;
 mod words;
 
-use super::{Exhibit, Report, Shown};
+use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::experiment::words as said;
+use crate::experiment::words as labels;
 use crate::kit::later::later;
 use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
@@ -50,10 +50,10 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: Shown = membership_picture::membership_still(still); }
+later! { pub static PICTURE: PictureQuery = membership_picture::membership_still(still); }
 
 /// The picture of a scenario, to look at.
-fn still(shown: &Shown) -> Html {
+fn still(shown: &PictureQuery) -> Html {
     crate::living::still::<MembershipConfig>(shown)
         .unwrap_or_else(|| view::still(&MembershipConfig::from_query(&shown.query).0, shown.room))
 }
@@ -62,15 +62,15 @@ fn still(shown: &Shown) -> Html {
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
     ("beside", words::CONTROLS),
-    ("deeds-of-lab", said::DEEDS),
+    ("deeds-of-lab", labels::DEEDS),
     ("stages", words::STAGES),
     ("crowd", words::CROWD),
     ("detector", words::DETECTOR),
     ("network", words::NETWORK),
-    ("through-time", said::THROUGH_TIME),
-    ("log-panel", said::LOG),
-    ("held", said::HELD),
-    ("steps-panel", said::STEPS),
+    ("through-time", labels::THROUGH_TIME),
+    ("log-panel", labels::LOG),
+    ("held", labels::HELD),
+    ("steps-panel", labels::STEPS),
     labs::PREDICTIONS,
     labs::CHALLENGES,
     labs::TAKE,
@@ -82,6 +82,6 @@ fn report(query: &str) -> Report {
     }
     let (config, notes) = MembershipConfig::from_query(query);
     let watched = Watched::of(&config);
-    let fingerprint = watched.experiment.told.fingerprint();
+    let fingerprint = watched.experiment.recording.fingerprint();
     Report { text: words::report(&config, &watched), fingerprint, notes }
 }

@@ -34,7 +34,7 @@ impl Watched {
 
     /// So many a second, over the whole run.
     pub fn a_second(&self, n: u64) -> u64 {
-        let length = self.experiment.told.end().max(Tick(1)).0;
+        let length = self.experiment.recording.end().max(Tick(1)).0;
         (n * Tick::SECOND.0 + length / 2) / length
     }
 }

@@ -27,14 +27,14 @@ use crate::ui::panel::changing;
 
 /// A visit with what came of its run.
 #[derive(Clone)]
-pub struct Shown {
+pub struct MembershipVisit {
     pub scene: Scene<MembershipConfig>,
     pub watched: Watched,
 }
 
-later! { static DEEDS: Shown = membership_below::membership_deeds(below::deeds); }
-later! { static PROMISES: Shown = membership_below::membership_promises(below::promises); }
-later! { static DRAWERS: Shown = membership_below::membership_drawers(below::drawers); }
+later! { static DEEDS: MembershipVisit = membership_below::membership_deeds(below::deeds); }
+later! { static PROMISES: MembershipVisit = membership_below::membership_promises(below::promises); }
+later! { static DRAWERS: MembershipVisit = membership_below::membership_drawers(below::drawers); }
 
 later! { static LIVING: Session<MembershipConfig> = membership_living::membership_living(living::page); }
 
@@ -55,7 +55,7 @@ fn Staged(Visit { session }: &Visit<MembershipConfig>) -> Html {
         }
     });
     let scene = use_scene(session, run.0.clone());
-    let shown = Shown { scene, watched: run.1.clone() };
+    let shown = MembershipVisit { scene, watched: run.1.clone() };
     let (deeds, promises, drawers) = (use_later(&DEEDS), use_later(&PROMISES), use_later(&DRAWERS));
     let scene = &shown.scene;
     let chosen = scene.still("beside", |scene| fields(&scene.session, "sizes", chosen(scene.config().way)));
@@ -79,8 +79,8 @@ fn chosen(way: Way) -> &'static [&'static str] {
 }
 
 /// The picture, where things can be chosen by click, the menu of what was chosen, and how far the news is.
-fn stage(shown: &Shown, menu: Html) -> Html {
-    let Shown { scene, watched } = shown;
+fn stage(shown: &MembershipVisit, menu: Html) -> Html {
+    let MembershipVisit { scene, watched } = shown;
     let (playhead, system) = (&scene.playhead, &scene.systems[0]);
     let (desk, is_tall) = (scene.desk(system), scene.frame.room.is_narrow);
     let moment = Moment::new(&watched.beliefs, ClusterState::on(&system.film, playhead.at), playhead.at);
@@ -131,7 +131,7 @@ fn system(config: MembershipConfig, watched: &Watched) -> System {
 /// The picture of a scenario, to look at.
 pub fn still(config: &MembershipConfig, room: Room) -> Html {
     let Watched { experiment, beliefs, .. } = Watched::of(config);
-    let at = config.shown_at(experiment.told.end());
-    let state = ClusterState::at(&*experiment.told, at);
+    let at = config.shown_at(experiment.recording.end());
+    let state = ClusterState::at(&*experiment.recording, at);
     picture(&Moment::new(&beliefs, state, at), room.is_narrow, &Desk::default())
 }

@@ -12,7 +12,7 @@ use super::crowd::{Means, sampled};
 use super::drawing::Moment;
 use super::run::Watched;
 use super::settings::{MembershipConfig, Way};
-use crate::experiment::{script, words as said};
+use crate::experiment::{script, words as labels};
 use crate::ui::number::{fixed, grouped};
 use crate::ui::verdicts::{Standing, VerdictLine};
 use crate::ui::words::called;
@@ -187,9 +187,9 @@ pub fn verdicts(beliefs: &Beliefs) -> Vec<VerdictLine> {
 /// The outcome as lines of text; what evidence is held against.
 pub fn report(config: &MembershipConfig, watched: &Watched) -> String {
     let Watched { experiment, beliefs, n_asked, n_sent } = watched;
-    let told = &*experiment.told;
+    let recording = &*experiment.recording;
     let mut lines = vec![format!("Servers: {}", config.servers)];
-    lines.extend(script::missing(told.steps(), config.servers));
+    lines.extend(script::missing(recording.steps(), config.servers));
     lines.extend(beliefs.deaths.iter().map(death));
     let complete = match beliefs.is_complete() {
         None => "not tested",
@@ -209,14 +209,18 @@ pub fn report(config: &MembershipConfig, watched: &Watched) -> String {
     }
     lines.push("Log:".to_owned());
     let is_told = |event: &&Event| {
-        let is_routine = event.what.message().is_some_and(|message| told.is_routine(message));
-        told.is_told(event) && !is_routine
+        let is_routine = event.what.message().is_some_and(|message| recording.is_routine(message));
+        recording.is_told(event) && !is_routine
     };
     lines.extend(
-        told.events().iter().filter(is_told).map(|event| format!("{:<7} {}", ms(event.at), told.sentence(event))),
+        recording
+            .events()
+            .iter()
+            .filter(is_told)
+            .map(|event| format!("{:<7} {}", ms(event.at), recording.sentence(event))),
     );
-    if told.is_cut_short() {
-        lines.push(said::CUT_SHORT.to_owned());
+    if recording.is_cut_short() {
+        lines.push(labels::CUT_SHORT.to_owned());
     }
     lines.join("\n")
 }

@@ -10,14 +10,14 @@ use super::challenge::condition;
 use super::compare::comparing;
 use super::controls::{more, network};
 use super::panels::{conflicts, far, topologies};
-use super::run::{Run, question};
+use super::run::{MultiLeaderRun, question};
 use super::settings::MultiConfig;
 use super::settings::Story;
 use super::words;
 use crate::experiment::breaker::goal::challenges;
 use crate::experiment::breaker::{Quest, breakable_promises, search};
 use crate::experiment::scene::Scene;
-use crate::experiment::words as said;
+use crate::experiment::words as labels;
 use crate::kit::drawers::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
 use crate::kit::later::later;
 use crate::kit::newest::Newest;
@@ -26,12 +26,12 @@ use crate::ui::panel::{nothing, once_running};
 use crate::values::ours;
 
 thread_local! {
-    static RUN: Newest<MultiConfig, Run> = const { Newest::none() };
+    static RUN: Newest<MultiConfig, MultiLeaderRun> = const { Newest::none() };
 }
 
 /// The run with all that is said of it.
-fn whole(scene: &Scene<MultiConfig>) -> Rc<Run> {
-    RUN.with(|newest| newest.of(&scene.config().scenario(), Run::of))
+fn whole(scene: &Scene<MultiConfig>) -> Rc<MultiLeaderRun> {
+    RUN.with(|newest| newest.of(&scene.config().scenario(), MultiLeaderRun::of))
 }
 
 later! { static SEARCH: Quest<MultiConfig> = multi_leader_search::multi_leader_search(look); }
@@ -53,7 +53,7 @@ static PANELS: Panels<Scene<MultiConfig>> = Panels {
         drawer("drawer-compare", words::COMPARE, comparisons),
         drawer(
             SETTINGS_DRAWER,
-            said::SETTINGS,
+            labels::SETTINGS,
             |of| html! { <div class="panels">{ more(&of.session) }{ network(&of.session) }</div> },
         ),
     ],

@@ -3,20 +3,20 @@
 use faultline_model::history::Value;
 use faultline_model::protocols::multi_leader::Conflicts;
 
-use super::run::Run;
+use super::run::MultiLeaderRun;
 use super::settings::MultiConfig;
 use super::words;
 use crate::experiment::account::Account;
 use crate::experiment::breaker::goal;
-use crate::experiment::words as said;
+use crate::experiment::words as labels;
 use crate::ui::challenges::Condition;
 
 /// Marks one condition; none that this lab does not know.
-pub fn condition(name: &str, value: &str, config: &MultiConfig, run: &Run) -> Option<Condition> {
+pub fn condition(name: &str, value: &str, config: &MultiConfig, run: &MultiLeaderRun) -> Option<Condition> {
     let account = &run.account;
     if name == "converged" {
-        let now = said::converged(account);
-        return Some(Condition { words: said::goal(words::GOAL_CONVERGED, "", value, now), is_met: now == value });
+        let now = labels::converged(account);
+        return Some(Condition { words: labels::goal(words::GOAL_CONVERGED, "", value, now), is_met: now == value });
     }
     if let Some(broken) = goal::condition(name, value, config, &account.experiment) {
         return Some(broken);
@@ -27,12 +27,12 @@ pub fn condition(name: &str, value: &str, config: &MultiConfig, run: &Run) -> Op
     };
     let (words, now) = count(subject, config, run)?;
     let is_met = value.parse().is_ok_and(|value: usize| if is_max { now <= value } else { now >= value });
-    let relation = if is_max { said::AT_MOST } else { said::AT_LEAST };
-    Some(Condition { words: said::goal(words, relation, value, &now.to_string()), is_met })
+    let relation = if is_max { labels::AT_MOST } else { labels::AT_LEAST };
+    Some(Condition { words: labels::goal(words, relation, value, &now.to_string()), is_met })
 }
 
 /// What is counted, in words, and how many there are.
-fn count(subject: &str, config: &MultiConfig, run: &Run) -> Option<(&'static str, usize)> {
+fn count(subject: &str, config: &MultiConfig, run: &MultiLeaderRun) -> Option<(&'static str, usize)> {
     let account = &run.account;
     Some(match subject {
         "between_ms" => (words::BETWEEN, (config.between.0 / 1_000) as usize),
@@ -91,9 +91,9 @@ mod tests {
     use crate::kit::setting::Config;
     use crate::labs::multi_leader::LAB;
 
-    fn marked(query: &str) -> (MultiConfig, Run) {
+    fn marked(query: &str) -> (MultiConfig, MultiLeaderRun) {
         let config = MultiConfig::from_query(&crate::link::from_readable(query)).0;
-        let run = Run::of(&config);
+        let run = MultiLeaderRun::of(&config);
         (config, run)
     }
 

@@ -14,13 +14,13 @@ mod settings;
 mod view;
 mod words;
 
-use super::{Exhibit, Report, Shown};
+use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::experiment::words as said;
+use crate::experiment::words as labels;
 use crate::kit::later::later;
 use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
-use run::Run;
+use run::MultiLeaderRun;
 use settings::MultiConfig;
 use yew::{Html, html};
 
@@ -45,10 +45,10 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: Shown = multi_leader_picture::multi_leader_still(still); }
+later! { pub static PICTURE: PictureQuery = multi_leader_picture::multi_leader_still(still); }
 
 /// The picture of a scenario, to look at.
-fn still(shown: &Shown) -> Html {
+fn still(shown: &PictureQuery) -> Html {
     crate::living::still::<MultiConfig>(shown)
         .unwrap_or_else(|| view::picture(&MultiConfig::from_query(&shown.query).0, shown.room.picture()))
 }
@@ -57,17 +57,17 @@ fn still(shown: &Shown) -> Html {
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
     ("beside", words::SIZES),
-    ("deeds-of-lab", said::DEEDS),
+    ("deeds-of-lab", labels::DEEDS),
     ("conflicts-of-leaders", words::CONFLICTS_PANEL),
     ("far", words::FAR),
     ("comparing", words::COMPARING),
     ("topologies", words::TOPOLOGIES),
     ("network", words::NETWORK),
     ("more", words::MORE),
-    ("through-time", said::THROUGH_TIME),
-    ("log-panel", said::LOG),
-    ("held", said::HELD),
-    ("steps-panel", said::STEPS),
+    ("through-time", labels::THROUGH_TIME),
+    ("log-panel", labels::LOG),
+    ("held", labels::HELD),
+    ("steps-panel", labels::STEPS),
     labs::PREDICTIONS,
     labs::CHALLENGES,
     labs::TAKE,
@@ -78,7 +78,7 @@ fn report(query: &str) -> Report {
         return report;
     }
     let (config, notes) = MultiConfig::from_query(query);
-    let run = Run::of(&config);
-    let fingerprint = run.account.experiment.told.fingerprint();
+    let run = MultiLeaderRun::of(&config);
+    let fingerprint = run.account.experiment.recording.fingerprint();
     Report { text: words::report(&config, &run), fingerprint, notes }
 }

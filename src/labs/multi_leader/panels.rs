@@ -4,27 +4,27 @@ use faultline_model::checks::Property;
 use faultline_model::protocols::multi_leader::{Conflicts, Topology};
 use yew::prelude::*;
 
-use super::run::{self, Run, Travel, exact, writes_at};
+use super::run::{self, MultiLeaderRun, Travel, exact, writes_at};
 use super::settings::{MultiConfig, TOPOLOGIES};
 use super::words;
 use crate::experiment::account::Account;
-use crate::experiment::words as said;
+use crate::experiment::words as labels;
 use crate::ui::panel::{hint, panel, paragraph};
 use crate::ui::table::{Row, head, row, table, text};
 
 /// Which writes conflict, by which vectors, and which are lost.
-pub fn conflicts(config: &MultiConfig, run: &Run) -> Html {
+pub fn conflicts(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
     let account = &run.account;
     let one = |(at, conflict): (usize, &crate::experiment::conflicts::Conflict)| {
         html! {
             <li key={at}>
-                { said::conflict(conflict, account.operations()) }{ ". " }
+                { labels::conflict(conflict, account.operations()) }{ ". " }
                 <code>{ words::vectors(conflict, run).unwrap_or_default() }</code>
             </li>
         }
     };
     let mut parts = vec![match account.conflicts.is_empty() {
-        true => paragraph(said::NO_CONFLICT),
+        true => paragraph(labels::NO_CONFLICT),
         false => html! { <ul>{ for account.conflicts.iter().enumerate().map(one) }</ul> },
     }];
     if config.conflicts == Conflicts::LastWriteWins {
@@ -41,7 +41,7 @@ pub fn conflicts(config: &MultiConfig, run: &Run) -> Html {
 }
 
 /// What a write takes with a leader in each data centre, and with one in the first.
-pub fn far(config: &MultiConfig, run: &Run) -> Html {
+pub fn far(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
     let (near, far) = (&run.account, &run::far(config));
     let of_site = |site: u8| {
         let times = |account: &Account| words::times(writes_at(account, config, site));

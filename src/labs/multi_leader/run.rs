@@ -22,7 +22,7 @@ use crate::experiment::script::Scripted;
 
 /// What came of the scenario.
 #[derive(Clone, PartialEq)]
-pub struct Run {
+pub struct MultiLeaderRun {
     pub account: Account,
     /// The writes, as their leaders took them.
     pub taken: Rc<[Taken]>,
@@ -65,7 +65,7 @@ pub fn far(config: &MultiConfig) -> Account {
 
 /// How updates travel under each of [`TOPOLOGIES`].
 pub fn topologies(config: &MultiConfig) -> [Travel; 3] {
-    [0, 1, 2].map(|at: usize| Run::of(&MultiConfig { topology: TOPOLOGIES[at].1, ..config.clone() }).travel)
+    [0, 1, 2].map(|at: usize| MultiLeaderRun::of(&MultiConfig { topology: TOPOLOGIES[at].1, ..config.clone() }).travel)
 }
 
 /// How a promise can be broken under these settings. Each server has a place of its own, so none are alike.
@@ -77,9 +77,9 @@ pub fn question(config: &MultiConfig, property: Property) -> Question<MultiLeade
     Question { scope: Scope { special: u32::MAX, ..question.scope }, ..question }
 }
 
-impl Run {
+impl MultiLeaderRun {
     /// Runs it.
-    pub fn of(config: &MultiConfig) -> Run {
+    pub fn of(config: &MultiConfig) -> MultiLeaderRun {
         let protocol = config.protocol();
         let done = run(&protocol, &config.setup());
         let (taken, dropped) = (taken(&done.trace).into(), losses(&done.trace));
@@ -88,7 +88,7 @@ impl Run {
         travel.is_converged = !account.experiment.breaks(Property::Converged);
         // Where whoever knew of a dropped write has written again, nothing is missing in the end.
         let losses = dropped.into_iter().filter(|loss| account.is_lost(loss.lost)).collect();
-        Run { account, taken, losses, travel }
+        MultiLeaderRun { account, taken, losses, travel }
     }
 
     /// The write of an operation, if a leader took it.
@@ -227,7 +227,7 @@ mod tests {
     #[test]
     fn what_is_found_breaks_the_promise_in_the_lab() {
         use crate::experiment::breaker::testing::broken;
-        let experiment = |config: &MultiConfig| Run::of(config).account.experiment;
+        let experiment = |config: &MultiConfig| MultiLeaderRun::of(config).account.experiment;
         for query in ["", "sites=3&followers=0", "conflicts=merge&lat=5ms"] {
             assert!(!broken::<MultiConfig, _>(query, question, experiment).is_empty(), "{query}");
         }
@@ -239,7 +239,7 @@ mod tests {
         {
             let script = config("do=0 write c0 x=1;700 write c1 x=2;1400 write c2 x=3").script;
             let config = MultiConfig { script, ..config(query) };
-            let (main, far) = (Run::of(&config).account, far(&config));
+            let (main, far) = (MultiLeaderRun::of(&config).account, far(&config));
             for site in 0..config.sites {
                 let (near, one) = exact(&config, site).expect("all messages take the same time");
                 let same = |time| Some(Latencies { median: time, slowest: time });
@@ -270,7 +270,7 @@ mod tests {
     fn with_one_leader_nothing_conflicts_on_the_same_traffic() {
         for query in ["", "story=cart", "story=likes&sites=3", "followers=0&do=0..400/7 write c0 x;3..400/9 write c1 x"]
         {
-            let (main, far) = (Run::of(&config(query)).account, far(&config(query)));
+            let (main, far) = (MultiLeaderRun::of(&config(query)).account, far(&config(query)));
             assert!(!main.conflicts.is_empty(), "{query}");
             assert_eq!(far.conflicts.as_ref(), [], "{query}");
             assert_eq!(far.operations().len(), main.operations().len(), "{query}");
@@ -282,7 +282,7 @@ mod tests {
         let mut n = 0;
         for seed in 0..20 {
             for rule in ["lww", "siblings", "merge"] {
-                let run = Run::of(&config(&format!(
+                let run = MultiLeaderRun::of(&config(&format!(
                     "sites=3&conflicts={rule}&seed={seed}&lat=exp 9ms&do=0..300/40 increment c0 x=1;\
                      9..300/70 increment c1 x=1;20..300/55 increment c2 x=1"
                 )));
@@ -302,7 +302,7 @@ mod tests {
         let home_fails = |then: &str| {
             let query =
                 format!("followers=0&do=0 partition r0 | r1;1 write c0 x=1;10 crash r0;11 heal;{then};300 restart r0");
-            Run::of(&config(&query)).account.conflicts.len()
+            MultiLeaderRun::of(&config(&query)).account.conflicts.len()
         };
         assert_eq!(home_fails("15 write c2 x=2"), 1, "the other client does not know of x=1");
         assert_eq!(home_fails("15 write c0 x=2"), 0, "it has written x=1 itself");
@@ -319,7 +319,7 @@ mod tests {
     #[test]
     fn only_an_update_that_comes_before_what_it_builds_on_has_overtaken() {
         let held = "210 write c0 x=2;300 read c1 x;310 write c1 x=3;450 release";
-        let n_overtook = |query: &str| Run::of(&config(query)).travel.n_overtook;
+        let n_overtook = |query: &str| MultiLeaderRun::of(&config(query)).travel.n_overtook;
         assert_eq!(n_overtook(&format!("sites=3&do=200 hold r0 > r4;{held}")), 1);
         assert_eq!(n_overtook(&format!("sites=3&do=200 hold r0 > r5;{held}")), 0);
         assert_eq!(n_overtook("sites=3&do=0 hold r0 > r4;1 write c0 x=1;300 write c1 y=1;450 release"), 0);

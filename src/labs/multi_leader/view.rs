@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::below;
 use super::controls::sizes;
-use super::run::Run;
+use super::run::MultiLeaderRun;
 use super::settings::MultiConfig;
 use super::words;
 use crate::experiment::Experiment;
@@ -23,11 +23,11 @@ use crate::living;
 use crate::ui::cluster::{Cluster, still_cluster};
 use crate::ui::cluster_layout::Size;
 
-type Shown = Scene<MultiConfig>;
+type MultiScene = Scene<MultiConfig>;
 
-later! { static DEEDS: Shown = multi_leader_below::multi_leader_deeds(below::deeds); }
-later! { static PROMISES: Shown = multi_leader_below::multi_leader_promises(below::promises); }
-later! { static DRAWERS: Shown = multi_leader_below::multi_leader_drawers(below::drawers); }
+later! { static DEEDS: MultiScene = multi_leader_below::multi_leader_deeds(below::deeds); }
+later! { static PROMISES: MultiScene = multi_leader_below::multi_leader_promises(below::promises); }
+later! { static DRAWERS: MultiScene = multi_leader_below::multi_leader_drawers(below::drawers); }
 
 later! { static LIVING: Session<MultiConfig> = multi_leader_living::multi_leader_living(living::page); }
 
@@ -62,7 +62,7 @@ fn system(config: &MultiConfig) -> System {
     let experiment = Experiment::of(&config.protocol(), &config.setup(), config.n_replicas());
     let experiment = experiment.united(config.conflicts == Conflicts::Merge);
     let (sites, config) = (config.places(), config.clone());
-    let held_at = Rc::new(move |at| Run::held_at(&config, at));
+    let held_at = Rc::new(move |at| MultiLeaderRun::held_at(&config, at));
     System::with(super::LAB.title, experiment, MULTI_LEADER, held_at).at_sites(sites)
 }
 
@@ -87,7 +87,7 @@ fn cards(config: &MultiConfig, at: Tick) -> Vec<Vec<String>> {
         }
         lines
     };
-    Run::held_at(config, at).into_iter().map(card).collect()
+    MultiLeaderRun::held_at(config, at).into_iter().map(card).collect()
 }
 
 /// The picture of a scenario, to look at.

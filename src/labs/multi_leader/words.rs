@@ -8,7 +8,7 @@ use faultline_model::tick::Tick;
 use faultline_model::version::{Order, VersionVector};
 use faultline_model::world::Routing;
 
-use super::run::{Lost, Run, Taken, Travel, far, writes_at};
+use super::run::{Lost, MultiLeaderRun, Taken, Travel, far, writes_at};
 use super::settings::{Counts, MultiConfig, Story};
 use crate::experiment::account::{Account, Latencies};
 use crate::experiment::conflicts::Conflict;
@@ -139,7 +139,7 @@ pub fn times(latencies: Option<Latencies>) -> String {
 }
 
 /// The vectors of two writes, and the answer of comparing them.
-pub fn vectors(conflict: &Conflict, run: &Run) -> Option<String> {
+pub fn vectors(conflict: &Conflict, run: &MultiLeaderRun) -> Option<String> {
     let vector = |op: OpId| run.taken(op).map(|taken| taken.version.vector());
     Some(compared(&vector(conflict.first)?, &vector(conflict.second)?))
 }
@@ -229,7 +229,7 @@ pub fn travel(travel: &Travel) -> Vec<String> {
 }
 
 /// The outcome as lines of text; what evidence is held against.
-pub fn report(config: &MultiConfig, run: &Run) -> String {
+pub fn report(config: &MultiConfig, run: &MultiLeaderRun) -> String {
     let (account, far) = (&run.account, &far(config));
     let mut lines = vec![
         format!("Data centres: {}, followers in each: {}", config.sites, config.followers),
@@ -271,9 +271,9 @@ mod tests {
     use crate::kit::setting::Config;
     use expect_test::{Expect, expect};
 
-    fn run(query: &str) -> (MultiConfig, Run) {
+    fn run(query: &str) -> (MultiConfig, MultiLeaderRun) {
         let config = MultiConfig::from_query(&crate::link::from_readable(query)).0;
-        let run = Run::of(&config);
+        let run = MultiLeaderRun::of(&config);
         (config, run)
     }
 

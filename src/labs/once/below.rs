@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::delivery::{ORDERS, Plan, Run};
+use faultline_model::delivery::{DeliveryRun, ORDERS, Plan};
 use faultline_model::maths::delivery::{deliveries, handed_out_again, sample_again, sample_deliveries};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
@@ -30,7 +30,7 @@ const N_MESSAGES: u32 = 50_000;
 #[derive(Clone)]
 pub struct OnceVisit {
     pub session: Session<OnceConfig>,
-    pub runs: Rc<Vec<Run>>,
+    pub runs: Rc<Vec<DeliveryRun>>,
     /// Hears which row is to be told.
     pub on_choose: Callback<usize>,
     pub frame: Frame,
@@ -58,7 +58,7 @@ pub fn drawers(of: &OnceVisit) -> Html {
 fn happened(of: &OnceVisit) -> Html {
     let (plan, runs) = (&of.session.config.plan, &of.runs);
     let told = of.session.config.told(runs);
-    let button = |(at, run): (usize, &Run)| {
+    let button = |(at, run): (usize, &DeliveryRun)| {
         let on_choose = of.on_choose.clone();
         let onclick = Callback::from(move |_: MouseEvent| on_choose.emit(at));
         let is_told = told.is_some_and(|told| std::ptr::eq(told, run)).to_string();

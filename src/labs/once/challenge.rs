@@ -1,13 +1,13 @@
 //! Goals that the page marks: how often Ana pays, and with what.
 
-use faultline_model::delivery::Run;
+use faultline_model::delivery::DeliveryRun;
 
 use super::settings::OnceConfig;
 use super::words;
 use crate::ui::challenges::Condition;
 
 /// Marks one condition; none that this lab does not know.
-pub fn condition(name: &str, value: &str, config: &OnceConfig, runs: &[Run]) -> Option<Condition> {
+pub fn condition(name: &str, value: &str, config: &OnceConfig, runs: &[DeliveryRun]) -> Option<Condition> {
     let plan = &config.plan;
     let n = value.parse::<u8>();
     let paid = || runs.iter().map(|run| run.n_paid);

@@ -1,6 +1,6 @@
 //! What stands beside the picture: the steps, which change places by the buttons between them, and the promises.
 
-use faultline_model::delivery::{Plan, Run, Step};
+use faultline_model::delivery::{DeliveryRun, Plan, Step};
 use yew::prelude::*;
 
 use super::drawing::icon;
@@ -82,7 +82,7 @@ fn swapped(plan: &Plan, at: usize) -> [Step; 3] {
 }
 
 /// Both promises in a line that unfolds.
-pub fn kept(plan: &Plan, runs: &[Run]) -> Html {
+pub fn kept(plan: &Plan, runs: &[DeliveryRun]) -> Html {
     promises(words::promises(runs).map(|(name, broken)| (name, broken.first().map(|run| words::line(plan, run)))))
 }
 

@@ -2,7 +2,7 @@
 //!
 //! Solid cards are steps that were done, empty ones were not. A jagged line is a crash, and what it cut off is hatched.
 
-use faultline_model::delivery::{Plan, Run, Step};
+use faultline_model::delivery::{DeliveryRun, Plan, Step};
 use yew::prelude::*;
 
 use super::picture::{Fate, RowVm, ServerVm, row, tied_from};
@@ -69,7 +69,7 @@ const NARROW: Frame = Frame {
 };
 
 /// The picture. Its rows can be pressed if somebody listens.
-pub fn drawing(plan: &Plan, runs: &[Run], is_narrow: bool, rows: Option<&Rows>) -> Html {
+pub fn drawing(plan: &Plan, runs: &[DeliveryRun], is_narrow: bool, rows: Option<&Rows>) -> Html {
     let frame = if is_narrow { &NARROW } else { &WIDE };
     let Frame { width, height, head, servers, server, ana, .. } = *frame;
     let heads = [
@@ -135,7 +135,7 @@ impl Frame {
         self.head + self.pitch * at as i32 + self.server[1] / 2 + self.pitch / 10
     }
 
-    fn row(&self, plan: &Plan, run: &Run, at: usize, rows: Option<&Rows>) -> Html {
+    fn row(&self, plan: &Plan, run: &DeliveryRun, at: usize, rows: Option<&Rows>) -> Html {
         let (vm, y) = (row(plan, run), self.middle(at));
         let reach = [[4, y - self.server[1] / 2 - self.pitch / 10], [self.width - 8, self.pitch - 8]];
         let below_last = [self.servers[1], y + self.server[1] / 2 + self.letters[0] + 3];

@@ -13,11 +13,11 @@ mod settings;
 mod view;
 mod words;
 
-use faultline_model::delivery::{Run, table};
+use faultline_model::delivery::{DeliveryRun, table};
 use faultline_model::prng::{Fnv1a, short_name};
 use yew::{Html, html};
 
-use super::{Exhibit, Report, Shown};
+use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
 use crate::kit::later::later;
 use crate::kit::setting::{Config, lockable, n_lockable};
@@ -45,10 +45,10 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: Shown = once_picture::once_still(still); }
+later! { pub static PICTURE: PictureQuery = once_picture::once_still(still); }
 
 /// The picture of a scenario, to look at.
-fn still(shown: &Shown) -> Html {
+fn still(shown: &PictureQuery) -> Html {
     let config = OnceConfig::from_query(&shown.query).0;
     drawing::drawing(&config.plan, &table(&config.plan), shown.room.is_narrow, None)
 }
@@ -71,7 +71,7 @@ fn report(query: &str) -> Report {
 }
 
 /// A short name of all that happened in all rows.
-fn fingerprint(runs: &[Run]) -> String {
+fn fingerprint(runs: &[DeliveryRun]) -> String {
     let mut hash = Fnv1a::default();
     for run in runs {
         hash.word(u64::from(run.n_paid));

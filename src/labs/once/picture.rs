@@ -1,6 +1,6 @@
 //! What is seen of each row: the first server, the one that had the payment last, and how often the customer paid.
 
-use faultline_model::delivery::{Plan, Run, Step, What};
+use faultline_model::delivery::{DeliveryRun, Plan, Step, What};
 
 use super::words;
 
@@ -37,7 +37,7 @@ pub enum Fate {
 }
 
 /// What is seen of a run.
-pub fn row(plan: &Plan, run: &Run) -> RowVm {
+pub fn row(plan: &Plan, run: &DeliveryRun) -> RowVm {
     let last = run.events.iter().map(|event| event.server).max().unwrap_or_default();
     let is_forgotten = last == 0 && run.crash.is_some();
     RowVm {
@@ -48,7 +48,7 @@ pub fn row(plan: &Plan, run: &Run) -> RowVm {
     }
 }
 
-fn server(plan: &Plan, run: &Run, server: u8) -> ServerVm {
+fn server(plan: &Plan, run: &DeliveryRun, server: u8) -> ServerVm {
     let own = || run.events.iter().filter(|event| event.server == server).map(|event| event.what);
     let fate = |step: Step| match own().find(|what| *what == What::Did(step) || *what == What::Failed) {
         Some(What::Did(_)) => Fate::Done,

@@ -1,6 +1,6 @@
 //! What a run of the lab depends on, a row a setting.
 
-use faultline_model::delivery::{FirstTry, Numbered, Plan, Run, Step};
+use faultline_model::delivery::{DeliveryRun, FirstTry, Numbered, Plan, Step};
 use faultline_model::tick::Tick;
 
 use super::words;
@@ -57,7 +57,7 @@ impl Default for OnceConfig {
 
 impl OnceConfig {
     /// The run that is told. Another order may have fewer rows than the one in which it was chosen.
-    pub fn told<'a>(&self, runs: &'a [Run]) -> Option<&'a Run> {
+    pub fn told<'a>(&self, runs: &'a [DeliveryRun]) -> Option<&'a DeliveryRun> {
         runs.get(usize::from(self.row)).or(runs.last())
     }
 }

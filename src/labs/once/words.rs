@@ -1,6 +1,6 @@
 //! The lab's labels, and its outcome in sentences.
 
-use faultline_model::delivery::{self, Event, FirstTry, Numbered, Plan, Run, Step, What, table};
+use faultline_model::delivery::{self, DeliveryRun, Event, FirstTry, Numbered, Plan, Step, What, table};
 use faultline_model::tick::Tick;
 
 use super::settings::{OnceConfig, STEPS};
@@ -99,23 +99,23 @@ pub fn paid(n: u8) -> String {
 }
 
 /// Where the servers of a row crash.
-pub fn place(plan: &Plan, run: &Run) -> String {
+pub fn place(plan: &Plan, run: &DeliveryRun) -> String {
     run.crash.map_or_else(|| "No crash".to_owned(), |at| format!("Crash before {}", unit(&plan.units()[at])))
 }
 
 /// A row in a line: `Crash before note: twice`.
-pub fn line(plan: &Plan, run: &Run) -> String {
+pub fn line(plan: &Plan, run: &DeliveryRun) -> String {
     format!("{}: {}", place(plan, run), paid(run.n_paid))
 }
 
 /// The picture for those who do not see it.
-pub fn picture(plan: &Plan, runs: &[Run]) -> String {
+pub fn picture(plan: &Plan, runs: &[DeliveryRun]) -> String {
     let lines: Vec<String> = runs.iter().map(|run| line(plan, run)).collect();
     format!("How often Ana pays. {}.", lines.join(". "))
 }
 
 /// What stands below the last server of a row, whose number is `last`.
-pub fn below_last(run: &Run, last: u8) -> String {
+pub fn below_last(run: &DeliveryRun, last: u8) -> String {
     let end_of_first = run.events.iter().rev().find(|event| event.server == 0).map(|event| event.at);
     let is_early = run.events.iter().any(|event| event.server == 1 && Some(event.at) < end_of_first);
     let between = match last {
@@ -133,7 +133,7 @@ pub fn below_last(run: &Run, last: u8) -> String {
 }
 
 /// Both promises, each with the runs that break it.
-pub fn promises(runs: &[Run]) -> [(&'static str, Vec<&Run>); 2] {
+pub fn promises(runs: &[DeliveryRun]) -> [(&'static str, Vec<&DeliveryRun>); 2] {
     let broken = |is_broken: fn(u8) -> bool| runs.iter().filter(|run| is_broken(run.n_paid)).collect();
     [(NO_DOUBLE, broken(|n| n > 1)), (NO_LOSS, broken(|n| n == 0))]
 }
@@ -144,7 +144,7 @@ pub fn two_at_once(work: Tick) -> String {
 }
 
 /// The worst that can happen: `once`, `twice`, `never or twice`.
-fn worst(runs: &[Run]) -> String {
+fn worst(runs: &[DeliveryRun]) -> String {
     let mut wrong: Vec<u8> = runs.iter().map(|run| run.n_paid).filter(|n| *n != 1).collect();
     wrong.sort_unstable();
     wrong.dedup();
@@ -189,7 +189,7 @@ pub fn code(what: What) -> u64 {
 }
 
 /// When something happened, and what: the lines of a run.
-pub fn told(plan: &Plan, run: &Run) -> Vec<(String, String)> {
+pub fn told(plan: &Plan, run: &DeliveryRun) -> Vec<(String, String)> {
     run.events.iter().map(|it| (when(it.at), event(plan, it))).collect()
 }
 
@@ -212,7 +212,7 @@ pub fn safe_orders(plan: &Plan) -> String {
 }
 
 /// The outcome as lines of text, fit for a document; also what evidence is held against.
-pub fn report(config: &OnceConfig, runs: &[Run]) -> String {
+pub fn report(config: &OnceConfig, runs: &[DeliveryRun]) -> String {
     let plan = &config.plan;
     let units: Vec<String> = plan.units().iter().map(|steps| unit(steps)).collect();
     let mut lines = vec![format!("Steps: {}", units.join(", then "))];

@@ -9,7 +9,7 @@ use super::panels::{details, hot_keys, sizing, touches};
 use super::routing::routes;
 use super::run::Measure;
 use super::strategies::strategies;
-use super::view::Shown;
+use super::view::PlacementState;
 use super::words;
 use crate::kit::drawers::{Panels, challenges_drawer, drawer, moving_drawer};
 use crate::kit::frame::Frame;
@@ -20,7 +20,7 @@ use crate::ui::panel::once_running;
 /// What the drawers are made from.
 #[derive(Clone)]
 pub struct PlacementVisit {
-    pub shown: Shown,
+    pub shown: PlacementState,
     /// What is shown in the picture's columns, and what chooses it.
     pub measure: (Measure, UseStateSetter<Option<Measure>>),
     pub frame: Frame,
@@ -46,14 +46,14 @@ pub fn drawers(of: &PlacementVisit) -> Html {
     of.frame.drawers(of, &PANELS, &stamp, |of| of.shown.config().to_signed_query(&of.shown.run.fingerprint()))
 }
 
-fn figures(shown: &Shown) -> Html {
+fn figures(shown: &PlacementState) -> Html {
     html! { <div class="panels">{ details(shown) }{ touches(shown) }{ hot_keys(shown) }</div> }
 }
 
-fn own(shown: &Shown) -> Html {
+fn own(shown: &PlacementState) -> Html {
     once_running(|| html! { <div class="panels">{ own_keys(shown) }{ more(&shown.session) }</div> })
 }
 
-fn marked(shown: &Shown) -> Html {
+fn marked(shown: &PlacementState) -> Html {
     challenges(super::LAB.id, |name, value| condition(name, value, shown.config(), &shown.run))
 }

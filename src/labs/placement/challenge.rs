@@ -1,14 +1,14 @@
 //! What the conditions of the lab's challenges mean; those about loads and requests are about the strategy that is
 //! chosen.
 
-use super::run::{Asked, Measure, Run};
+use super::run::{Asked, Measure, PlacementRun};
 use super::settings::{ACCESSES, PlacementConfig, SOURCES};
 use super::words;
 use crate::ui::challenges::Condition;
 use crate::values::choice_word;
 
 /// Marks one condition; none that this lab does not know.
-pub fn condition(name: &str, value: &str, config: &PlacementConfig, run: &Run) -> Option<Condition> {
+pub fn condition(name: &str, value: &str, config: &PlacementConfig, run: &PlacementRun) -> Option<Condition> {
     let outcome = run.outcome(config.shown);
     let number = || value.parse::<u32>().ok();
     let at_most = |measure: Measure| {

@@ -6,7 +6,7 @@ use faultline_model::placement::ring::letters;
 use yew::prelude::*;
 
 use super::picture::busiest;
-use super::run::{Asked, Measure, Outcome, Run};
+use super::run::{Asked, Measure, PlacementRun, StrategyOutcome};
 use super::settings::{AccessKind, PlacementConfig};
 use super::words;
 use crate::ui::crash_rows::{machine_of_lines, text};
@@ -74,7 +74,13 @@ struct Waiting {
 }
 
 /// The servers with what they have to do, as a picture with its sentence.
-pub fn crowd(config: &PlacementConfig, run: &Run, outcome: &Outcome, measure: Measure, is_narrow: bool) -> Html {
+pub fn crowd(
+    config: &PlacementConfig,
+    run: &PlacementRun,
+    outcome: &StrategyOutcome,
+    measure: Measure,
+    is_narrow: bool,
+) -> Html {
     let frame = if is_narrow { &TALL } else { &WIDE };
     let shares = run.shares(outcome, measure);
     let times: Vec<u32> = shares.iter().enumerate().map(|(node, share)| run.times_fair(*share, node)).collect();
@@ -94,7 +100,7 @@ pub fn crowd(config: &PlacementConfig, run: &Run, outcome: &Outcome, measure: Me
 }
 
 /// How much of each server's work is for the celebrity, in thousandths of an equal share.
-fn hers(config: &PlacementConfig, run: &Run, outcome: &Outcome, measure: Measure) -> Vec<u32> {
+fn hers(config: &PlacementConfig, run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> Vec<u32> {
     let (placed, n) = (&run.placed, run.nodes.n());
     let (key, _) = placed.hottest;
     let requests = match measure {
@@ -120,7 +126,13 @@ fn hers(config: &PlacementConfig, run: &Run, outcome: &Outcome, measure: Measure
     (0..n).map(|node| (of(node) * n as u64 * 1_000 / run.total(measure).max(1)) as u32).collect()
 }
 
-fn waiting(config: &PlacementConfig, run: &Run, outcome: &Outcome, measure: Measure, hers: &[u32]) -> Waiting {
+fn waiting(
+    config: &PlacementConfig,
+    run: &PlacementRun,
+    outcome: &StrategyOutcome,
+    measure: Measure,
+    hers: &[u32],
+) -> Waiting {
     let most = busiest(&run.shares(outcome, measure), &run.fair);
     if run.skew(outcome, measure, most) >= HOT {
         let is_hers = hers[most] * 2 > run.fair[most];
@@ -265,7 +277,7 @@ mod tests {
     fn Crowd(props: &CrowdProps) -> Html {
         let (config, notes) = PlacementConfig::from_query(props.query);
         assert!(notes.is_empty(), "{notes:?}");
-        let run = Run::of(&config);
+        let run = PlacementRun::of(&config);
         crowd(&config, &run, run.outcome(config.shown), props.measure, false)
     }
 

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::picture::{self, ColumnVm, Lanes, Layout, tenths};
-use super::run::{Measure, Outcome, Run};
+use super::run::{Measure, PlacementRun, StrategyOutcome};
 use super::words;
 use crate::ui::narrow::Room;
 use faultline_model::placement::ring::letters;
@@ -16,7 +16,7 @@ const LINE: i32 = 150;
 const TITLE: i32 = 180;
 
 /// The head of the columns.
-pub fn heads(run: &Run, measures: &[Measure], layout: &Layout) -> Html {
+pub fn heads(run: &PlacementRun, measures: &[Measure], layout: &Layout) -> Html {
     html! {
         <svg class="lanes heads" aria-hidden="true" viewBox={format!("0 0 {} 17", tenths(layout.width))}>
             { head_texts(run, measures, layout) }
@@ -24,7 +24,7 @@ pub fn heads(run: &Run, measures: &[Measure], layout: &Layout) -> Html {
     }
 }
 
-fn head_texts(run: &Run, measures: &[Measure], layout: &Layout) -> Html {
+fn head_texts(run: &PlacementRun, measures: &[Measure], layout: &Layout) -> Html {
     let (first, _, step) = layout.bars;
     let column = |(at, measure): (i32, &Measure)| {
         html! { <text key={at} x={tenths(first + at * step)} y="12">{ words::measure(*measure) }</text> }
@@ -39,7 +39,7 @@ fn head_texts(run: &Run, measures: &[Measure], layout: &Layout) -> Html {
 }
 
 /// A strategy's lanes, as a picture of its own.
-pub fn lanes(run: &Run, outcome: &Outcome, measures: &[Measure], layout: &Layout) -> Html {
+pub fn lanes(run: &PlacementRun, outcome: &StrategyOutcome, measures: &[Measure], layout: &Layout) -> Html {
     let (height, inner) = drawn(run, outcome, measures, layout);
     html! {
         <svg class="lanes" role="img" aria-label={words::outcome_sentence(run, outcome)}
@@ -50,7 +50,7 @@ pub fn lanes(run: &Run, outcome: &Outcome, measures: &[Measure], layout: &Layout
 }
 
 /// All strategies in one picture, to look at. A narrow page has room for what is most uneven.
-pub fn still_picture(run: &Run, room: Room) -> Html {
+pub fn still_picture(run: &PlacementRun, room: Room) -> Html {
     let layout = if room.is_narrow { Layout::NARROW } else { Layout::WIDE };
     let unevenness = |measure: &Measure| {
         let most = run.outcomes.iter().flat_map(|outcome| run.shares(outcome, *measure)).max();
@@ -82,7 +82,7 @@ pub fn still_picture(run: &Run, room: Room) -> Html {
 }
 
 /// The height of a strategy's lanes, and what is in them.
-fn drawn(run: &Run, outcome: &Outcome, measures: &[Measure], layout: &Layout) -> (i32, Html) {
+fn drawn(run: &PlacementRun, outcome: &StrategyOutcome, measures: &[Measure], layout: &Layout) -> (i32, Html) {
     let shares: Vec<Vec<u32>> = measures.iter().map(|measure| run.shares(outcome, *measure)).collect();
     let loads: Vec<&[u32]> = shares.iter().map(Vec::as_slice).collect();
     let lanes = Lanes { cells: &outcome.cells, fair: &run.fair, loads: &loads, scale: picture::scale(run.most) };
@@ -119,7 +119,7 @@ fn column(at: usize, vm: &ColumnVm, busiest: String, is_hot: bool) -> Html {
 }
 
 /// How many nodes each kind of request asks.
-fn asks(run: &Run, outcome: &Outcome, x: i32) -> Html {
+fn asks(run: &PlacementRun, outcome: &StrategyOutcome, x: i32) -> Html {
     let line = |(at, (n, what)): (i32, (String, &'static str))| {
         let y = tenths(picture::HEAD + 90 + at * LINE);
         html! {

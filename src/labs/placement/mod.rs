@@ -21,12 +21,12 @@ mod strategies;
 mod view;
 mod words;
 
-use super::{Exhibit, Report, Shown};
+use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
 use crate::kit::later::later;
 use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
-use run::Run;
+use run::PlacementRun;
 use settings::PlacementConfig;
 use yew::{Html, html};
 
@@ -49,12 +49,12 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: Shown = placement_picture::placement_still(still); }
+later! { pub static PICTURE: PictureQuery = placement_picture::placement_still(still); }
 
 /// The picture of a scenario, to look at.
-fn still(shown: &Shown) -> Html {
+fn still(shown: &PictureQuery) -> Html {
     let config = PlacementConfig::from_query(&shown.query).0;
-    let run = Run::of(&config);
+    let run = PlacementRun::of(&config);
     // A link that names a strategy is about that one.
     match shown.query.contains("show=") {
         true => shares::shares(&run, run.outcome(config.shown), shown.room.is_narrow),
@@ -79,6 +79,6 @@ const PARTS: &[Knob] = &[
 
 fn report(query: &str) -> Report {
     let (config, notes) = PlacementConfig::from_query(query);
-    let run = Run::of(&config);
+    let run = PlacementRun::of(&config);
     Report { text: words::report(&config, &run), fingerprint: run.fingerprint(), notes }
 }

@@ -12,7 +12,7 @@ use faultline_model::prng::{Fnv1a, short_name};
 use yew::prelude::*;
 
 use super::settings::{OWN_BYTES_MAX, PlacementConfig, Source};
-use super::view::Shown;
+use super::view::PlacementState;
 use super::words;
 use crate::browser::storage;
 use crate::link::shortened;
@@ -126,7 +126,7 @@ pub fn is_missing(config: &PlacementConfig) -> bool {
 }
 
 /// Says so where a link speaks of keys that are not here.
-pub fn missing(shown: &Shown) -> Html {
+pub fn missing(shown: &PlacementState) -> Html {
     let config = shown.config();
     if !is_missing(config) {
         return nothing();
@@ -137,7 +137,7 @@ pub fn missing(shown: &Shown) -> Html {
 }
 
 /// The panel that takes own keys, and says what was read.
-pub fn own_keys(shown: &Shown) -> Html {
+pub fn own_keys(shown: &PlacementState) -> Html {
     let session = shown.session.clone();
     let on_take = Callback::from(move |taken: Taken| session.change(false, move |config| take(config, taken)));
     let text = shown.config().own.clone();

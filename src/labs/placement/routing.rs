@@ -2,12 +2,12 @@
 
 use faultline_model::maths::routing::{calm_hops, stale_share};
 use faultline_model::placement::routing::{
-    self, Count, DURATION_S, MOVES_FROM_S, MOVES_TO_S, OnWrongNode, Outcome, Route, Routing,
+    self, Count, DURATION_S, MOVES_FROM_S, MOVES_TO_S, OnWrongNode, Route, Routing, RoutingOutcome,
 };
 use yew::prelude::*;
 
 use super::settings::PlacementConfig;
-use super::view::Shown;
+use super::view::PlacementState;
 use super::words::routing as words;
 use crate::kit::fields::fields;
 use crate::ui::chart::{Axis, Chart, Series, chart};
@@ -24,7 +24,7 @@ const POINT_S: usize = 5;
 pub struct Routed {
     pub route: Route,
     pub settings: Routing,
-    pub outcome: Outcome,
+    pub outcome: RoutingOutcome,
 }
 
 impl Routed {
@@ -69,7 +69,7 @@ impl Routed {
 }
 
 /// The panel.
-pub fn routes(shown: &Shown, is_narrow: bool) -> Html {
+pub fn routes(shown: &PlacementState, is_narrow: bool) -> Html {
     let all = Routed::all(shown.config());
     let rows = all.iter().map(|routed| row(words::route(routed.route), words::cells(routed))).collect();
     panel(

@@ -72,7 +72,7 @@ pub struct Placed {
 
 /// What a strategy comes to.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Outcome {
+pub struct StrategyOutcome {
     pub strategy: Strategy,
     /// The node of each key that is drawn.
     pub cells: Vec<u16>,
@@ -80,7 +80,7 @@ pub struct Outcome {
 }
 
 /// What the strategies come to on the nodes.
-pub struct Run {
+pub struct PlacementRun {
     pub placed: Rc<Placed>,
     pub nodes: Nodes,
     /// What each node has to carry by its weight, in thousandths of an equal share.
@@ -89,9 +89,9 @@ pub struct Run {
     pub ends: (String, String),
     /// The longest bar, in thousandths of an equal share.
     pub most: u32,
-    pub outcomes: Vec<Outcome>,
+    pub outcomes: Vec<StrategyOutcome>,
     /// The same without salt, where anything is salted.
-    pub unsalted: Option<Vec<Outcome>>,
+    pub unsalted: Option<Vec<StrategyOutcome>>,
 }
 
 impl Asked {
@@ -113,23 +113,24 @@ impl Measure {
     }
 }
 
-impl Run {
+impl PlacementRun {
     /// The whole run at once.
-    pub fn of(config: &PlacementConfig) -> Run {
-        Run::on(config, Rc::new(job::run(placing(config))))
+    pub fn of(config: &PlacementConfig) -> PlacementRun {
+        PlacementRun::on(config, Rc::new(job::run(placing(config))))
     }
 
     /// What comes of shards on the nodes of a configuration.
-    pub fn on(config: &PlacementConfig, placed: Rc<Placed>) -> Run {
+    pub fn on(config: &PlacementConfig, placed: Rc<Placed>) -> PlacementRun {
         let nodes = config.nodes();
         let equal = |weight: &u16| u64::from(*weight) * nodes.n() as u64 * 1_000 / nodes.weight();
         let fair = nodes.weights().iter().map(|weight| equal(weight) as u32).collect();
         let end =
             |at: Option<&u32>| at.map(|at| own_keys::shown(placed.data.keys.get(*at as usize))).unwrap_or_default();
         let ends = (end(placed.drawn.first()), end(placed.drawn.last()));
-        let all = |loads: &[ShardLoads]| loads.iter().map(|loads| Outcome::of(&placed, loads, &nodes)).collect();
+        let all =
+            |loads: &[ShardLoads]| loads.iter().map(|loads| StrategyOutcome::of(&placed, loads, &nodes)).collect();
         let (outcomes, unsalted) = (all(&placed.loads), (!placed.unsalted.is_empty()).then(|| all(&placed.unsalted)));
-        let mut run = Run { placed: placed.clone(), nodes, fair, ends, most: 0, outcomes, unsalted };
+        let mut run = PlacementRun { placed: placed.clone(), nodes, fair, ends, most: 0, outcomes, unsalted };
         for outcome in &run.outcomes {
             for measure in Measure::ALL {
                 run.most = run.shares(outcome, measure).into_iter().fold(run.most, u32::max);
@@ -139,7 +140,7 @@ impl Run {
     }
 
     /// The outcome of a strategy.
-    pub fn outcome(&self, strategy: Strategy) -> &Outcome {
+    pub fn outcome(&self, strategy: Strategy) -> &StrategyOutcome {
         let at = Strategy::ALL.iter().position(|it| *it == strategy).unwrap_or_default();
         &self.outcomes[at]
     }
@@ -156,7 +157,7 @@ impl Run {
     }
 
     /// What each node carries, in thousandths of an equal share.
-    pub fn shares(&self, outcome: &Outcome, measure: Measure) -> Vec<u32> {
+    pub fn shares(&self, outcome: &StrategyOutcome, measure: Measure) -> Vec<u32> {
         let (n, total) = (self.nodes.n() as u128, u128::from(self.total(measure).max(1)));
         let share = |node: &NodeLoad| (u128::from(measure.of(node)) * n * 1_000 / total) as u32;
         outcome.nodes.iter().map(share).collect()
@@ -168,25 +169,25 @@ impl Run {
     }
 
     /// What all servers have to do, in thousandths of what people ask for: more where one request asks several times.
-    pub fn work(&self, outcome: &Outcome, measure: Measure) -> u32 {
+    pub fn work(&self, outcome: &StrategyOutcome, measure: Measure) -> u32 {
         let done: u128 = outcome.nodes.iter().map(|node| u128::from(measure.of(node))).sum();
         (done * 1_000 / u128::from(self.total(measure).max(1))) as u32
     }
 
     /// The part of a server in all that is done, over its fair share, in thousandths.
-    pub fn skew(&self, outcome: &Outcome, measure: Measure, node: usize) -> u32 {
+    pub fn skew(&self, outcome: &StrategyOutcome, measure: Measure, node: usize) -> u32 {
         let times = u64::from(self.times_fair(self.shares(outcome, measure)[node], node));
         (times * 1_000 / u64::from(self.work(outcome, measure).max(1))) as u32
     }
 
     /// What a request touches.
-    pub fn touched(&self, outcome: &Outcome, asked: Asked) -> &Touched {
+    pub fn touched(&self, outcome: &StrategyOutcome, asked: Asked) -> &Touched {
         let (_, touched) = &self.placed.touched[asked as usize];
         &touched[outcome.strategy as usize]
     }
 
     /// How many nodes a request asks.
-    pub fn n_asked(&self, outcome: &Outcome, asked: Asked) -> usize {
+    pub fn n_asked(&self, outcome: &StrategyOutcome, asked: Asked) -> usize {
         self.touched(outcome, asked).n_nodes(&self.nodes)
     }
 
@@ -210,15 +211,15 @@ impl Run {
     }
 }
 
-impl Outcome {
-    fn of(placed: &Placed, loads: &ShardLoads, nodes: &Nodes) -> Outcome {
+impl StrategyOutcome {
+    fn of(placed: &Placed, loads: &ShardLoads, nodes: &Nodes) -> StrategyOutcome {
         let (placer, strategy) = (&placed.placer, loads.strategy);
         let mut owner = vec![0; placer.n_shards() as usize];
         for node in 0..nodes.n() {
             nodes.shards_of(node, placer.n_shards()).for_each(|shard| owner[shard as usize] = node as u16);
         }
         let cell = |at: &u32| owner[placer.shard_of(strategy, *at, placed.data.keys.get(*at as usize)) as usize];
-        Outcome { strategy, cells: placed.drawn.iter().map(cell).collect(), nodes: loads.on(nodes) }
+        StrategyOutcome { strategy, cells: placed.drawn.iter().map(cell).collect(), nodes: loads.on(nodes) }
     }
 }
 

@@ -6,7 +6,7 @@ use faultline_model::placement::ring::letters;
 use yew::prelude::*;
 
 use super::picture::busiest;
-use super::run::{Measure, Outcome, Run};
+use super::run::{Measure, PlacementRun, StrategyOutcome};
 use super::words;
 
 /// Two measures are alike if no server differs by more than this, in thousandths of an equal share.
@@ -41,7 +41,7 @@ struct Chart {
 }
 
 /// The picture. On a phone the charts stand one below the other.
-pub fn shares(run: &Run, outcome: &Outcome, is_narrow: bool) -> Html {
+pub fn shares(run: &PlacementRun, outcome: &StrategyOutcome, is_narrow: bool) -> Html {
     let charts = charts(run, outcome);
     let (width, n) = (if is_narrow { 360 } else { 900 }, charts.len() as i32);
     let step = if is_narrow { width } else { (width + GAP) / n };
@@ -66,7 +66,7 @@ pub fn shares(run: &Run, outcome: &Outcome, is_narrow: bool) -> Html {
 }
 
 /// The charts that it takes: a measure that is like the one before it stands with that one.
-fn charts(run: &Run, outcome: &Outcome) -> Vec<Chart> {
+fn charts(run: &PlacementRun, outcome: &StrategyOutcome) -> Vec<Chart> {
     let mut charts: Vec<Chart> = Vec::new();
     for measure in Measure::ALL {
         let shares = run.shares(outcome, measure);
@@ -83,7 +83,7 @@ fn charts(run: &Run, outcome: &Outcome) -> Vec<Chart> {
 }
 
 impl Chart {
-    fn sentence(&self, run: &Run, outcome: &Outcome) -> String {
+    fn sentence(&self, run: &PlacementRun, outcome: &StrategyOutcome) -> String {
         format!("{}: {}.", words::measures(&self.measures), words::share_said(run, outcome, self.measures[0], self.hot))
     }
 }
@@ -101,7 +101,7 @@ impl Frame {
         (u64::from(share) * self.room as u64 / u64::from(self.scale)) as i32
     }
 
-    fn chart(&self, run: &Run, outcome: &Outcome, chart: &Chart) -> Html {
+    fn chart(&self, run: &PlacementRun, outcome: &StrategyOutcome, chart: &Chart) -> Html {
         let top = |node: usize| HEAD + node as i32 * self.row;
         let gap = if self.row >= NAMED { 4 } else { 1 };
         let bar = |(node, share): (usize, &u32)| {
@@ -150,7 +150,7 @@ mod tests {
     #[component]
     fn Shares(props: &SharesProps) -> Html {
         let (config, _) = PlacementConfig::from_query("data=users&access=celebrity&hot=1&show=hash");
-        let run = Run::of(&config);
+        let run = PlacementRun::of(&config);
         shares(&run, run.outcome(config.shown), props.is_narrow)
     }
 
@@ -168,7 +168,7 @@ mod tests {
     fn told(query: &str) -> Vec<String> {
         let (config, notes) = PlacementConfig::from_query(query);
         assert!(notes.is_empty(), "{notes:?}");
-        let run = Run::of(&config);
+        let run = PlacementRun::of(&config);
         let outcome = run.outcome(config.shown);
         charts(&run, outcome).iter().map(|chart| chart.sentence(&run, outcome)).collect()
     }

@@ -5,8 +5,8 @@ use yew::prelude::*;
 use super::below::PlacementVisit;
 use super::lanes;
 use super::picture::Layout;
-use super::run::{Measure, Outcome};
-use super::view::Shown;
+use super::run::{Measure, StrategyOutcome};
+use super::view::PlacementState;
 use super::words;
 use crate::kit::frame::Frame;
 use crate::ui::panel::{changing, hint};
@@ -21,7 +21,7 @@ pub fn strategies(of: &PlacementVisit) -> Html {
         false => Layout::WIDE,
     };
     let measures = if is_phone { vec![*measure] } else { Measure::ALL.to_vec() };
-    let row = |outcome: &Outcome| strategy(shown, outcome, &measures, &layout);
+    let row = |outcome: &StrategyOutcome| strategy(shown, outcome, &measures, &layout);
     html! {
         <section aria-label={words::STRATEGIES_LABEL}>
             { measure_choice(of) }
@@ -51,7 +51,7 @@ fn measure_choice(PlacementVisit { measure: (now, setter), .. }: &PlacementVisit
     html! { <div class="measures" role="group" aria-label={words::MEASURES}>{ for Measure::ALL.map(one) }</div> }
 }
 
-fn strategy(shown: &Shown, outcome: &Outcome, measures: &[Measure], layout: &Layout) -> Html {
+fn strategy(shown: &PlacementState, outcome: &StrategyOutcome, measures: &[Measure], layout: &Layout) -> Html {
     let strategy = outcome.strategy;
     let is_chosen = shown.config().shown == strategy;
     let session = shown.session.clone();

@@ -9,7 +9,7 @@ use super::below::{self, PlacementVisit};
 use super::controls::settings;
 use super::crowd::crowd;
 use super::own_keys::{is_missing, missing};
-use super::run::{self, Measure, Outcome, Placed, Run};
+use super::run::{self, Measure, Placed, PlacementRun, StrategyOutcome};
 use super::settings::PlacementConfig;
 use super::words;
 use crate::kit::drawers::CHALLENGES_DRAWER;
@@ -26,19 +26,19 @@ const WORK: work::Words =
 
 /// What the parts of the page share.
 #[derive(Clone)]
-pub struct Shown {
+pub struct PlacementState {
     pub session: Session<PlacementConfig>,
     /// Of the present settings, or of those before while the work goes on.
-    pub run: Rc<Run>,
+    pub run: Rc<PlacementRun>,
 }
 
-impl Shown {
+impl PlacementState {
     pub fn config(&self) -> &PlacementConfig {
         &self.session.config
     }
 
     /// The outcome of the strategy that is looked at.
-    pub fn chosen(&self) -> &Outcome {
+    pub fn chosen(&self) -> &StrategyOutcome {
         self.run.outcome(self.config().shown)
     }
 }
@@ -55,7 +55,7 @@ pub fn PlacementLab() -> Html {
     let work = use_work(session.config.placing(), || Some(run::placing(&session.config)));
     // The nodes move at once, also while the shards of other settings are still on their way.
     let run = use_nodes(&session.config, work.output.clone());
-    let shown = run.map(|run| Shown { session: session.clone(), run });
+    let shown = run.map(|run| PlacementState { session: session.clone(), run });
     let on_end = frame.opening(CHALLENGES_DRAWER);
     let looked_at = measure.or_else(|| shown.as_ref().map(telling)).unwrap_or(Measure::Writes);
     let picture = shown.as_ref().map(|shown| {
@@ -63,7 +63,7 @@ pub fn PlacementLab() -> Html {
         html! { <div class="squared">{ crowd(config, &shown.run, shown.chosen(), looked_at, frame.room.is_narrow) }</div> }
     });
     let measure = (looked_at, measure.setter());
-    let below = |shown: Shown| drawers.of(&PlacementVisit { shown, measure, frame: frame.clone() });
+    let below = |shown: PlacementState| drawers.of(&PlacementVisit { shown, measure, frame: frame.clone() });
     let stage = html! { <>{ picture.unwrap_or_else(nothing) }{ work::bar(&work.progress, &WORK) }</> };
     let controls = html! {
         <>
@@ -87,7 +87,7 @@ pub fn PlacementLab() -> Html {
 }
 
 /// What tells most about the strategy that is looked at. Salting is for the sake of writes.
-fn telling(shown: &Shown) -> Measure {
+fn telling(shown: &PlacementState) -> Measure {
     let most = |measure| shown.run.shares(shown.chosen(), measure).into_iter().max();
     match shown.config().n_hot == 0 && most(Measure::Reads) > most(Measure::Writes) {
         true => Measure::Reads,
@@ -97,10 +97,10 @@ fn telling(shown: &Shown) -> Measure {
 
 /// What comes of the shards on the present nodes.
 #[hook]
-fn use_nodes(config: &PlacementConfig, placed: Option<Rc<Placed>>) -> Option<Rc<Run>> {
+fn use_nodes(config: &PlacementConfig, placed: Option<Rc<Placed>>) -> Option<Rc<PlacementRun>> {
     // A run holds on to its shards, so no others come to stand at the same address meanwhile.
     let address = placed.as_ref().map(|placed| Rc::as_ptr(placed) as usize);
     let config = config.clone();
     let key = (address, config.n_nodes, config.weights.clone());
-    (*use_memo(key, move |_| placed.map(|placed| Rc::new(Run::on(&config, placed))))).clone()
+    (*use_memo(key, move |_| placed.map(|placed| Rc::new(PlacementRun::on(&config, placed))))).clone()
 }

@@ -10,7 +10,7 @@ use faultline_model::tick::Tick;
 
 use super::picture::busiest as busiest_of;
 use super::routing::Routed;
-use super::run::{Asked, Measure, N_NEXT, Outcome, Run, Sizing, sizings};
+use super::run::{Asked, Measure, N_NEXT, PlacementRun, Sizing, StrategyOutcome, sizings};
 use super::settings::{AccessKind, PlacementConfig, Source, show_weights, show_zipf};
 use crate::ui::number::grouped;
 use crate::ui::words::called;
@@ -119,7 +119,7 @@ pub fn measures(all: &[Measure]) -> String {
 }
 
 /// What comes to the servers of a measure, in a few words: more work for all, too much for one, or about the same.
-pub fn share_said(run: &Run, outcome: &Outcome, measure: Measure, hot: Option<usize>) -> String {
+pub fn share_said(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure, hot: Option<usize>) -> String {
     let factor = |thousandths: u32| {
         let tenths = (thousandths + 50) / 100;
         if tenths.is_multiple_of(10) { (tenths / 10).to_string() } else { format!("{}.{}", tenths / 10, tenths % 10) }
@@ -145,7 +145,7 @@ pub fn source(source: Source) -> &'static str {
     }
 }
 
-fn things(run: &Run, config: &PlacementConfig) -> &'static str {
+fn things(run: &PlacementRun, config: &PlacementConfig) -> &'static str {
     match run.placed.data.kind {
         Some(DataKind::Posts) if config.source == Source::Own => "posts, because the link’s own keys are missing",
         Some(DataKind::Posts) => "posts",
@@ -230,7 +230,7 @@ pub fn percent(part: u64, whole: u64) -> String {
 }
 
 /// The head of the marks.
-pub fn keys_in_order(run: &Run) -> String {
+pub fn keys_in_order(run: &PlacementRun) -> String {
     let (n_drawn, n) = (run.placed.drawn.len(), run.placed.data.keys.len());
     match n_drawn == n {
         true => format!("{} keys in order", grouped(n as u64)),
@@ -239,21 +239,21 @@ pub fn keys_in_order(run: &Run) -> String {
 }
 
 /// The busiest node of a measure, by its own fair share: which, and how many times that share it carries.
-pub fn most(run: &Run, outcome: &Outcome, measure: Measure) -> (usize, u32) {
+pub fn most(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> (usize, u32) {
     let shares = run.shares(outcome, measure);
     let node = busiest_of(&shares, &run.fair);
     (node, run.times_fair(shares[node], node))
 }
 
 /// Whether all nodes carry the same multiple of their share.
-fn is_alike(run: &Run, outcome: &Outcome, measure: Measure) -> bool {
+fn is_alike(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> bool {
     let shares = run.shares(outcome, measure);
     let times = |node: usize| run.times_fair(shares[node], node);
     shares.len() > 1 && (1..shares.len()).all(|node| times(node) == times(0))
 }
 
 /// What stands over a column of bars.
-pub fn busiest(run: &Run, outcome: &Outcome, measure: Measure) -> String {
+pub fn busiest(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> String {
     let (node, share) = most(run, outcome, measure);
     match is_alike(run, outcome, measure) {
         true => format!("{} on all", times(share)),
@@ -262,7 +262,7 @@ pub fn busiest(run: &Run, outcome: &Outcome, measure: Measure) -> String {
 }
 
 /// A strategy's loads, in a sentence.
-pub fn outcome_sentence(run: &Run, outcome: &Outcome) -> String {
+pub fn outcome_sentence(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
     let part = |which: Measure| {
         let what = measure(which).to_lowercase();
         format!("{what} {}", busiest(run, outcome, which).replacen("×", "× the fair share", 1))
@@ -275,7 +275,7 @@ pub fn outcome_sentence(run: &Run, outcome: &Outcome) -> String {
 const HOT_PERCENT: u64 = 1;
 
 /// The key and the shard with most requests under the strategy that is looked at.
-pub fn hottest(run: &Run, outcome: &Outcome) -> String {
+pub fn hottest(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
     let shards = &run.placed.loads[outcome.strategy as usize].shards;
     let requests = |at: usize| shards[at].reads + shards[at].writes;
     let hottest = (1..shards.len()).fold(0, |best, at| if requests(at) > requests(best) { at } else { best });
@@ -292,7 +292,7 @@ pub fn hottest(run: &Run, outcome: &Outcome) -> String {
 }
 
 /// The fullest shard of a strategy, and how much is in it.
-pub fn fullest_shard(run: &Run, outcome: &Outcome) -> String {
+pub fn fullest_shard(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
     let shards = &run.placed.loads[outcome.strategy as usize].shards;
     let fuller = |best: usize, at: usize| if shards[at].bytes > shards[best].bytes { at } else { best };
     let fullest = (1..shards.len()).fold(0, fuller);
@@ -306,7 +306,7 @@ pub fn fullest_shard(run: &Run, outcome: &Outcome) -> String {
 }
 
 /// A node, with its weight where nodes differ.
-pub fn node(run: &Run, at: usize) -> String {
+pub fn node(run: &PlacementRun, at: usize) -> String {
     let weights = run.nodes.weights();
     match weights.iter().all(|weight| *weight == weights[0]) {
         true => letters(at as u16),
@@ -315,7 +315,7 @@ pub fn node(run: &Run, at: usize) -> String {
 }
 
 /// A node's row in the table of a strategy.
-pub fn node_cells(run: &Run, outcome: &Outcome, at: usize) -> Vec<String> {
+pub fn node_cells(run: &PlacementRun, outcome: &StrategyOutcome, at: usize) -> Vec<String> {
     let load = &outcome.nodes[at];
     let cell = |measure: Measure| {
         let share = run.shares(outcome, measure)[at];
@@ -327,13 +327,13 @@ pub fn node_cells(run: &Run, outcome: &Outcome, at: usize) -> Vec<String> {
 }
 
 /// How many nodes each kind of request asks.
-pub fn asks(run: &Run, outcome: &Outcome) -> Vec<(String, &'static str)> {
+pub fn asks(run: &PlacementRun, outcome: &StrategyOutcome) -> Vec<(String, &'static str)> {
     let line = |asked: Asked| (run.n_asked(outcome, asked).to_string(), asked_short(run, asked));
     Asked::ALL.map(line).into()
 }
 
 /// A request, in two or three words.
-fn asked_short(run: &Run, asked: Asked) -> &'static str {
+fn asked_short(run: &PlacementRun, asked: Asked) -> &'static str {
     match (asked, run.placed.data.kind) {
         (Asked::Point, _) => "a key",
         (Asked::Next, _) => "the next 100",
@@ -346,7 +346,7 @@ fn asked_short(run: &Run, asked: Asked) -> &'static str {
 }
 
 /// A request, as the name of a column and in sentences.
-pub fn asked(run: &Run, asked: Asked) -> &'static str {
+pub fn asked(run: &PlacementRun, asked: Asked) -> &'static str {
     match (asked, run.placed.data.kind) {
         (Asked::Point, _) => "One key",
         (Asked::Next, _) => "The next 100 keys",
@@ -359,7 +359,7 @@ pub fn asked(run: &Run, asked: Asked) -> &'static str {
 }
 
 /// What a request touches: the nodes that it asks, and the rest.
-pub fn touched(run: &Run, outcome: &Outcome, asked: Asked) -> (String, String) {
+pub fn touched(run: &PlacementRun, outcome: &StrategyOutcome, asked: Asked) -> (String, String) {
     let touched = run.touched(outcome, asked);
     let shards = counted(u64::from(touched.asked.end - touched.asked.start), "shard");
     let nodes = counted(run.n_asked(outcome, asked) as u64, "server");
@@ -367,7 +367,7 @@ pub fn touched(run: &Run, outcome: &Outcome, asked: Asked) -> (String, String) {
 }
 
 /// From where requests start, and how much they find.
-pub fn touch_sentence(run: &Run) -> String {
+pub fn touch_sentence(run: &PlacementRun) -> String {
     let found = run.touched(&run.outcomes[0], Asked::Group).n_returned;
     let what = asked(run, Asked::Group).to_lowercase();
     let middle = super::own_keys::shown(run.placed.middle());
@@ -378,7 +378,7 @@ pub fn touch_sentence(run: &Run) -> String {
 }
 
 /// What a request touches under a strategy, as a line of the report.
-fn touched_line(run: &Run, outcome: &Outcome, which: Asked) -> String {
+fn touched_line(run: &PlacementRun, outcome: &StrategyOutcome, which: Asked) -> String {
     let touched = run.touched(outcome, which);
     format!(
         "{} – {}: asks {} ({}), reads {}, gives {}",
@@ -392,7 +392,7 @@ fn touched_line(run: &Run, outcome: &Outcome, which: Asked) -> String {
 }
 
 /// The shards and nodes, with the weights where nodes differ.
-fn on_nodes(run: &Run) -> String {
+fn on_nodes(run: &PlacementRun) -> String {
     let (n_shards, weights) = (run.placed.placer.n_shards(), run.nodes.weights());
     let mut text = format!("{} on {}", counted(n_shards.into(), "shard"), counted(weights.len() as u64, "server"));
     if weights.iter().any(|weight| *weight != weights[0]) {
@@ -402,7 +402,7 @@ fn on_nodes(run: &Run) -> String {
 }
 
 /// The outcome as lines of text, fit for a document; also what evidence is held against.
-pub fn report(config: &PlacementConfig, run: &Run) -> String {
+pub fn report(config: &PlacementConfig, run: &PlacementRun) -> String {
     let n = run.placed.data.keys.len() as u64;
     let spread = match config.access {
         AccessKind::Uniform => "all keys equally often".to_owned(),
@@ -434,7 +434,7 @@ pub fn own_elsewhere(name: &str) -> String {
 }
 
 /// What is salted, and what clients have to know for it.
-pub fn salt_line(run: &Run, config: &PlacementConfig) -> Option<String> {
+pub fn salt_line(run: &PlacementRun, config: &PlacementConfig) -> Option<String> {
     let names: Vec<String> = run.placed.hot.iter().take(3).map(|hot| super::own_keys::shown(&hot.name)).collect();
     let n = run.placed.hot.len();
     (n > 0).then(|| {
@@ -450,7 +450,7 @@ pub fn salt_line(run: &Run, config: &PlacementConfig) -> Option<String> {
 }
 
 /// How many more reads the servers get by salting. Any strategy shows it that knows where a key is.
-fn salted_reads(run: &Run) -> String {
+fn salted_reads(run: &PlacementRun) -> String {
     let work = times(run.work(run.outcome(Strategy::Hash), Measure::Reads));
     format!(". The servers answer {work} the reads that people send. A fair share is counted from what people send")
 }
@@ -485,7 +485,12 @@ pub fn side(side: Side) -> &'static str {
 }
 
 /// The busiest node before and after salting.
-pub fn before_and_after(run: &Run, before: &Outcome, after: &Outcome, measure: Measure) -> String {
+pub fn before_and_after(
+    run: &PlacementRun,
+    before: &StrategyOutcome,
+    after: &StrategyOutcome,
+    measure: Measure,
+) -> String {
     let [before, after] = [before, after].map(|outcome| times(most(run, outcome, measure).1));
     format!("{before} → {after}")
 }
@@ -526,7 +531,7 @@ pub fn goal_most(which: Measure, limit: u32, now: u32) -> String {
 }
 
 /// A goal of a challenge, with where it stands under the strategy that is chosen.
-pub fn goal_asked(run: &Run, which: Asked, limit: u32, now: u32) -> String {
+pub fn goal_asked(run: &PlacementRun, which: Asked, limit: u32, now: u32) -> String {
     let (what, nodes) = (asked(run, which).to_lowercase(), counted(limit.into(), "server"));
     format!("With the chosen strategy, {what} come from at most {nodes} (now {now})")
 }

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::challenge::condition;
 use super::panels::{machines, presence, times, ways};
-use super::run::Run;
+use super::run::QueuesRun;
 use super::settings::QueuesConfig;
 use super::words;
 use crate::kit::drawers::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
@@ -14,7 +14,7 @@ use crate::ui::challenges::challenges;
 use crate::ui::verdicts::folded_verdicts;
 
 /// What it is made from.
-pub type QueuesVisit = QueueVisit<QueuesConfig, Run>;
+pub type QueuesVisit = QueueVisit<QueuesConfig, QueuesRun>;
 
 /// What is promised of the run, in a line that unfolds.
 pub fn promises(of: &QueuesVisit) -> Html {

@@ -3,13 +3,13 @@
 use faultline_model::maths::queueing::median_of_slowest_ppm;
 use faultline_model::tick::Tick;
 
-use super::run::Run;
+use super::run::QueuesRun;
 use super::settings::QueuesConfig;
 use super::words;
 use crate::ui::challenges::Condition;
 
 /// Marks one condition; none that this lab does not know.
-pub fn condition(name: &str, value: &str, config: &QueuesConfig, run: &Run) -> Option<Condition> {
+pub fn condition(name: &str, value: &str, config: &QueuesConfig, run: &QueuesRun) -> Option<Condition> {
     let number: u16 = value.parse().ok()?;
     let limit = Tick(u64::from(number) * Tick::MILLISECOND.0);
     let is_within = |time: Tick| run.settles() && time <= limit;

@@ -12,12 +12,12 @@ mod settings;
 mod view;
 mod words;
 
-use super::{Exhibit, Report, Shown};
+use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
 use crate::kit::later::later;
 use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
-use run::Run;
+use run::QueuesRun;
 use settings::QueuesConfig;
 use yew::{Html, html};
 
@@ -39,12 +39,12 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: Shown = queues_picture::queues_still(still); }
+later! { pub static PICTURE: PictureQuery = queues_picture::queues_still(still); }
 
 /// The picture of a scenario, to look at.
-fn still(shown: &Shown) -> Html {
+fn still(shown: &PictureQuery) -> Html {
     let config = QueuesConfig::from_query(&shown.query).0;
-    view::drawn(&Run::of(&config), config.at, config.promise, shown.room.is_narrow)
+    view::drawn(&QueuesRun::of(&config), config.at, config.promise, shown.room.is_narrow)
 }
 
 /// What can be hidden: the parts of the page by their class, each with its heading.
@@ -63,6 +63,6 @@ const PARTS: &[Knob] = &[
 
 fn report(query: &str) -> Report {
     let (config, notes) = QueuesConfig::from_query(query);
-    let run = Run::of(&config);
+    let run = QueuesRun::of(&config);
     Report { text: words::report(&config, &run), fingerprint: run.outcome.fingerprint_text(), notes }
 }

@@ -7,7 +7,7 @@ use faultline_model::queueing::{SERVERS_MAX, Setup};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::run::{Curve, Run};
+use super::run::{Curve, QueuesRun};
 use super::settings::QueuesConfig;
 use super::words;
 use crate::kit::fields::fields;
@@ -31,7 +31,7 @@ fn series(name: &str, points: Vec<(f64, f64)>) -> Series {
 }
 
 /// The response time over the load: the formula, the simulation with its intervals, and the present load.
-pub fn by_load(run: &Run, curve: Option<&Curve>, is_narrow: bool) -> Html {
+pub fn by_load(run: &QueuesRun, curve: Option<&Curve>, is_narrow: bool) -> Html {
     let exact = |busy_percent: u16| {
         let mean = closed(&Setup { busy_percent, ..run.setup }).ok()?.mean_us() / MS;
         Some((f64::from(busy_percent), mean))
@@ -60,7 +60,7 @@ pub fn by_load(run: &Run, curve: Option<&Curve>, is_narrow: bool) -> Html {
 }
 
 /// How long how many take.
-pub fn times(config: &QueuesConfig, run: &Run, is_narrow: bool) -> Html {
+pub fn times(config: &QueuesConfig, run: &QueuesRun, is_narrow: bool) -> Html {
     let (times, closed) = (&run.outcome.times, run.closed.as_ref().ok());
     let line = |(ppm, name): (u32, &'static str)| {
         let exact = closed.and_then(|closed| closed.quantile(ppm));
@@ -90,7 +90,7 @@ pub fn times(config: &QueuesConfig, run: &Run, is_narrow: bool) -> Html {
 }
 
 /// How many requests were there over the whole run.
-pub fn presence(run: &Run, is_narrow: bool) -> Html {
+pub fn presence(run: &QueuesRun, is_narrow: bool) -> Html {
     let seconds = |time: Tick| time.0 as f64 / Tick::SECOND.0 as f64;
     let points: Vec<(f64, f64)> = run.outcome.moments.iter().map(|(at, n)| (seconds(*at), f64::from(*n))).collect();
     let most = points.iter().map(|(_, n)| *n).fold(1.0, f64::max);
@@ -111,7 +111,7 @@ pub fn presence(run: &Run, is_narrow: bool) -> Html {
 }
 
 /// The same load on the same power, arranged in three ways.
-pub fn ways(run: &Run) -> Html {
+pub fn ways(run: &QueuesRun) -> Html {
     let n = run.setup.n_queues * run.setup.n_servers;
     let line = |(name, mean): (String, Option<f64>)| row(name, vec![mean.map_or_else(words::no_formula, words::time)]);
     let rows = words::ways_names(n).into_iter().zip(super::run::ways(&run.paced())).map(line).collect();

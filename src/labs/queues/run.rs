@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_model::job::{self, Job};
 use faultline_model::maths::interval::Mean;
 use faultline_model::maths::queueing::{Closed, Unknown, closed, closed_paced, mean_response};
-use faultline_model::queueing::{Outcome, Paced, Rule, Setup, Simulation};
+use faultline_model::queueing::{Paced, QueueOutcome, Rule, Setup, Simulation};
 use faultline_model::tick::Tick;
 
 use super::settings::QueuesConfig;
@@ -20,12 +20,12 @@ const SAMPLED_MAX: u32 = 100_000;
 
 /// What a configuration comes to.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Run {
+pub struct QueuesRun {
     /// What it is the run of.
     pub setup: Setup,
     /// Requests a second, if they do not follow from the setup.
     pub per_s: Option<u32>,
-    pub outcome: Outcome,
+    pub outcome: QueueOutcome,
     pub closed: Result<Closed, Unknown>,
     /// The mean response in microseconds.
     pub mean: Mean,
@@ -44,13 +44,13 @@ impl Working {
 }
 
 impl Job for Working {
-    type Output = Run;
+    type Output = QueuesRun;
 
-    fn advance(&mut self, units: u32) -> Option<Run> {
+    fn advance(&mut self, units: u32) -> Option<QueuesRun> {
         let outcome = self.simulation.advance(units)?;
         let mean = mean_of(&outcome);
         let Paced { setup, per_s } = self.paced;
-        Some(Run { setup, per_s, closed: closed_paced(&self.paced), mean, outcome })
+        Some(QueuesRun { setup, per_s, closed: closed_paced(&self.paced), mean, outcome })
     }
 
     fn done_permille(&self) -> u16 {
@@ -59,17 +59,17 @@ impl Job for Working {
 }
 
 /// There are always ten batches, so there is always a mean.
-fn mean_of(outcome: &Outcome) -> Mean {
+fn mean_of(outcome: &QueueOutcome) -> Mean {
     mean_response(outcome).unwrap_or(Mean { value: 0.0, half: 0.0, n: 0 })
 }
 
 thread_local! {
-    static NEWEST: Newest<Paced, Run> = const { Newest::none() };
+    static NEWEST: Newest<Paced, QueuesRun> = const { Newest::none() };
 }
 
-impl Run {
+impl QueuesRun {
     /// All of it at once. The last run is kept: a picture that plays asks for it with every frame.
-    pub fn of(config: &QueuesConfig) -> Rc<Run> {
+    pub fn of(config: &QueuesConfig) -> Rc<QueuesRun> {
         NEWEST.with(|newest| newest.of(&config.paced(), |paced| job::run(Working::new(*paced))))
     }
 
@@ -175,7 +175,7 @@ mod tests {
     #[test]
     fn a_promise_holds_up_to_the_load_at_which_its_percentile_is_reached() {
         // One server: 99 of 100 take at most ln 100 · S/(1 − ρ), so a second allows 1 − 0.46 of the time.
-        let run = Run::of(&QueuesConfig::default());
+        let run = QueuesRun::of(&QueuesConfig::default());
         assert_eq!(run.load_within(Tick::SECOND), Some(53));
         assert_eq!(run.load_within(Tick::MILLISECOND), Some(0));
     }

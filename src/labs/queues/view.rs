@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::below::{self, QueuesVisit};
 use super::panels::by_load;
-use super::run::{Run, Sampling, Working};
+use super::run::{QueuesRun, Sampling, Working};
 use super::settings::QueuesConfig;
 use super::words;
 use crate::kit::later::later;
@@ -56,7 +56,7 @@ pub fn QueuesLab() -> Html {
 }
 
 /// The picture of a run at a moment.
-pub fn drawn(run: &Run, at: Tick, promise: Tick, is_narrow: bool) -> Html {
+pub fn drawn(run: &QueuesRun, at: Tick, promise: Tick, is_narrow: bool) -> Html {
     let is_good = run.settles() && run.p99() <= promise;
     queue(&Queue {
         setup: &run.setup,

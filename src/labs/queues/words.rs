@@ -8,7 +8,7 @@ use faultline_model::maths::throughput::{best_number, scaled};
 use faultline_model::queueing::{Rule, SERVERS_MAX, Work};
 use faultline_model::tick::Tick;
 
-use super::run::{P99, Run, ways};
+use super::run::{P99, QueuesRun, ways};
 use super::settings::{Line, QueuesConfig};
 use crate::ui::number::{fixed, grouped, significant};
 use crate::ui::verdicts::{Standing, VerdictLine};
@@ -106,7 +106,7 @@ fn percent(share: f64) -> String {
 // --- The picture
 
 /// What Ana says, in two lines.
-pub fn ana(run: &Run) -> (String, &'static str) {
+pub fn ana(run: &QueuesRun) -> (String, &'static str) {
     match run.settles() {
         true => (time(run.mean.value), "on average"),
         false => ("Too long".to_owned(), "and growing"),
@@ -114,7 +114,7 @@ pub fn ana(run: &Run) -> (String, &'static str) {
 }
 
 /// What a run comes to: a figure, and the rest of the sentence.
-pub fn outcome(run: &Run) -> [String; 2] {
+pub fn outcome(run: &QueuesRun) -> [String; 2] {
     if !run.settles() {
         return ["The queue grows without end.".to_owned(), "A server gets more than it can do.".to_owned()];
     }
@@ -124,12 +124,12 @@ pub fn outcome(run: &Run) -> [String; 2] {
     ]
 }
 
-pub fn curve_said(run: &Run) -> String {
+pub fn curve_said(run: &QueuesRun) -> String {
     format!("{CURVE}. At {} % busy: {}", busy(run), outcome(run)[0])
 }
 
 /// How busy the servers are, in per cent. Somebody's own numbers seldom come to a whole one.
-fn busy(run: &Run) -> String {
+fn busy(run: &QueuesRun) -> String {
     fixed(run.paced().busy_permille() as f64 / 10.0, 1).trim_end_matches(".0").to_owned()
 }
 
@@ -179,7 +179,7 @@ pub fn machines_said(config: &QueuesConfig) -> String {
 }
 
 /// What the calls of a page come to.
-pub fn page_said(config: &QueuesConfig, run: &Run) -> String {
+pub fn page_said(config: &QueuesConfig, run: &QueuesRun) -> String {
     let calls = u32::from(config.calls);
     let hit = slowest_of(Chance::from_up(0.01), calls);
     let half = run.outcome.times.quantile(median_of_slowest_ppm(calls));
@@ -198,7 +198,7 @@ pub const IN_TIME: &str = "99 of 100 requests are answered in time";
 pub const SETTLES: &str = "The queue settles";
 
 /// What is promised of a run, and whether it holds.
-pub fn verdicts(config: &QueuesConfig, run: &Run) -> Vec<VerdictLine> {
+pub fn verdicts(config: &QueuesConfig, run: &QueuesRun) -> Vec<VerdictLine> {
     let line =
         |name: &str, standing, sentence| VerdictLine { name: name.to_owned(), standing, sentence, show_at: None };
     let kept = |is_kept: bool| if is_kept { Standing::Kept } else { Standing::Broken };
@@ -210,11 +210,11 @@ pub fn verdicts(config: &QueuesConfig, run: &Run) -> Vec<VerdictLine> {
     ]
 }
 
-pub fn is_in_time(config: &QueuesConfig, run: &Run) -> bool {
+pub fn is_in_time(config: &QueuesConfig, run: &QueuesRun) -> bool {
     run.settles() && run.p99() <= config.promise
 }
 
-pub fn settles_sentence(run: &Run) -> String {
+pub fn settles_sentence(run: &QueuesRun) -> String {
     match run.settles() {
         true => "Every server can do more than it gets.".to_owned(),
         false if run.paced().busy_permille() < 1_000 => {
@@ -224,7 +224,7 @@ pub fn settles_sentence(run: &Run) -> String {
     }
 }
 
-fn in_time_sentence(config: &QueuesConfig, run: &Run) -> String {
+fn in_time_sentence(config: &QueuesConfig, run: &QueuesRun) -> String {
     let promise = config.promise;
     let limit = match run.load_within(promise) {
         None => String::new(),
@@ -238,7 +238,7 @@ fn in_time_sentence(config: &QueuesConfig, run: &Run) -> String {
 }
 
 /// How formula and simulation stand to each other. Of 100 seeds some five lie just outside of the interval.
-fn agreement(run: &Run) -> (Standing, String) {
+fn agreement(run: &QueuesRun) -> (Standing, String) {
     let Mean { value, half, .. } = run.mean;
     let closed = match &run.closed {
         Ok(closed) => closed.mean_us(),
@@ -262,7 +262,7 @@ fn agreement(run: &Run) -> (Standing, String) {
 // --- Report
 
 /// The outcome in sentences.
-pub fn report(config: &QueuesConfig, run: &Run) -> String {
+pub fn report(config: &QueuesConfig, run: &QueuesRun) -> String {
     let mut lines = vec![setup_line(run)];
     lines.extend(simulated_lines(run));
     lines.extend(formula_lines(run));
@@ -280,7 +280,7 @@ pub fn report(config: &QueuesConfig, run: &Run) -> String {
     lines.join("\n") + "\n"
 }
 
-fn setup_line(run: &Run) -> String {
+fn setup_line(run: &QueuesRun) -> String {
     let setup = &run.setup;
     let n = setup.n_queues * setup.n_servers;
     let queues = match (setup.n_queues, setup.rule) {
@@ -298,7 +298,7 @@ fn setup_line(run: &Run) -> String {
     )
 }
 
-fn simulated_lines(run: &Run) -> Vec<String> {
+fn simulated_lines(run: &QueuesRun) -> Vec<String> {
     let outcome = &run.outcome;
     let percentile = |(ppm, name): (u32, &str)| format!("{name} within {}", tick_ms(outcome.times.quantile(ppm)));
     let waited = f64::from(outcome.n_waited) / f64::from(outcome.n_counted().max(1));
@@ -314,7 +314,7 @@ fn simulated_lines(run: &Run) -> Vec<String> {
     ]
 }
 
-fn formula_lines(run: &Run) -> Vec<String> {
+fn formula_lines(run: &QueuesRun) -> Vec<String> {
     let closed = match &run.closed {
         Ok(closed) => closed,
         Err(why) => return vec![format!("Formula: none, {why}")],

@@ -18,7 +18,7 @@ use super::words;
 use crate::experiment::breaker::goal::challenges;
 use crate::experiment::breaker::{Quest, breakable_promises, search};
 use crate::experiment::scene::Scene;
-use crate::experiment::words as said;
+use crate::experiment::words as labels;
 use crate::kit::drawers::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
 use crate::kit::later::later;
 use crate::ui::desk::{Offer, Offers};
@@ -41,7 +41,7 @@ static PANELS: Panels<Figures> = Panels {
     drawers: &[
         challenges_drawer(marked),
         drawer("drawer-figures", words::STALENESS, panels),
-        drawer(SETTINGS_DRAWER, said::SETTINGS, settings),
+        drawer(SETTINGS_DRAWER, labels::SETTINGS, settings),
     ],
     report: |Figures { scene, exact, .. }| {
         words::report(scene.config(), exact, &scene.systems[0].experiment, run::sampled(scene.config()).as_ref())

@@ -17,9 +17,9 @@ mod settings;
 mod view;
 mod words;
 
-use super::{Exhibit, Report, Shown};
+use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::experiment::words as said;
+use crate::experiment::words as labels;
 use crate::kit::later::later;
 use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
@@ -50,10 +50,10 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: Shown = quorum_picture::quorum_still(still); }
+later! { pub static PICTURE: PictureQuery = quorum_picture::quorum_still(still); }
 
 /// The picture of a scenario, to look at.
-fn still(shown: &Shown) -> Html {
+fn still(shown: &PictureQuery) -> Html {
     crate::living::still::<QuorumConfig>(shown)
         .unwrap_or_else(|| view::picture(&QuorumConfig::from_query(&shown.query).0, shown.room.picture()))
 }
@@ -62,11 +62,11 @@ fn still(shown: &Shown) -> Html {
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
     ("beside", words::SIZES),
-    ("deeds-of-lab", said::DEEDS),
-    ("through-time", said::THROUGH_TIME),
-    ("log-panel", said::LOG),
-    ("held", said::HELD),
-    ("steps-panel", said::STEPS),
+    ("deeds-of-lab", labels::DEEDS),
+    ("through-time", labels::THROUGH_TIME),
+    ("log-panel", labels::LOG),
+    ("held", labels::HELD),
+    ("steps-panel", labels::STEPS),
     ("staleness", words::STALENESS),
     ("latencies", words::LATENCIES),
     ("availability-of", words::AVAILABILITY),
@@ -85,5 +85,5 @@ fn report(query: &str) -> Report {
     let experiment = run::experiment(&config);
     run::draw(&config, u32::MAX);
     let text = words::report(&config, &run::Exact::of(&config), &experiment, run::sampled(&config).as_ref());
-    Report { text, fingerprint: experiment.told.fingerprint(), notes }
+    Report { text, fingerprint: experiment.recording.fingerprint(), notes }
 }

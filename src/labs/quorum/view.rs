@@ -80,7 +80,7 @@ fn cards(config: &QuorumConfig, at: Tick) -> Vec<Vec<String>> {
 pub fn picture(config: &QuorumConfig, size: Size) -> Html {
     let experiment = run::experiment(config);
     experiment.verdicts();
-    let film = Film::of(experiment.told.clone());
+    let film = Film::of(experiment.recording.clone());
     let at = config.shown_at(film.end());
     let held = cards(config, at);
     let picture = Cluster {

@@ -16,7 +16,7 @@ use crate::experiment::breaker::{Quest, breakable_promises, search};
 use crate::experiment::scene::Scene;
 use crate::experiment::script::Scripted;
 use crate::experiment::stage;
-use crate::experiment::words as said;
+use crate::experiment::words as labels;
 use crate::kit::drawers::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
 use crate::kit::fields::fields;
 use crate::kit::later::later;
@@ -26,12 +26,12 @@ use crate::ui::desk::{Offer, Offers, Selected};
 use crate::ui::panel::{button, hint, nothing, once_running, panel};
 use crate::values::ours;
 
-type Shown = Scene<RaftConfig>;
+type RaftScene = Scene<RaftConfig>;
 
 later! { static SEARCH: Quest<RaftConfig> = raft_search::raft_search(look); }
 
 /// The promises in a line, each with a way to see it broken.
-pub fn promises(scene: &Shown) -> Html {
+pub fn promises(scene: &RaftScene) -> Html {
     run::judge(&scene.systems[0].experiment);
     breakable_promises(scene, &SEARCH)
 }
@@ -42,24 +42,24 @@ fn look(quest: &Quest<RaftConfig>) -> Html {
 }
 
 /// The thousand runs.
-pub fn trials(scene: &Shown) -> Html {
+pub fn trials(scene: &RaftScene) -> Html {
     let session = scene.session.clone();
     once_running(|| html! { <Runs {session} /> })
 }
 
-static PANELS: Panels<Shown> = Panels {
-    drawers: &[challenges_drawer(marked), drawer(SETTINGS_DRAWER, said::SETTINGS, settings)],
+static PANELS: Panels<RaftScene> = Panels {
+    drawers: &[challenges_drawer(marked), drawer(SETTINGS_DRAWER, labels::SETTINGS, settings)],
     report: |scene| words::report(scene.config(), &scene.systems[0].experiment),
 };
 
 /// All that the lab offers.
-pub fn drawers(scene: &Shown) -> Html {
+pub fn drawers(scene: &RaftScene) -> Html {
     run::judge(&scene.systems[0].experiment);
     scene.drawers(scene.clone(), &PANELS)
 }
 
 /// What is chosen less often.
-fn settings(scene: &Shown) -> Html {
+fn settings(scene: &RaftScene) -> Html {
     let session = &scene.session;
     let elections = fields(session, "", &["wait", "spread", "beat", "prevote", "never", "own"]);
     html! {
@@ -72,13 +72,13 @@ fn settings(scene: &Shown) -> Html {
     }
 }
 
-fn marked(scene: &Shown) -> Html {
+fn marked(scene: &RaftScene) -> Html {
     let (config, experiment) = (scene.config(), &scene.systems[0].experiment);
     challenges(super::LAB.id, |name, value| condition(name, value, config, experiment))
 }
 
 /// What can be done to the cluster at the playhead.
-pub fn deeds(scene: &Shown) -> Html {
+pub fn deeds(scene: &RaftScene) -> Html {
     let key = ours("x");
     let asks = [
         Offer { label: words::WRITE, key, action: None },
@@ -101,7 +101,7 @@ pub fn deeds(scene: &Shown) -> Html {
 }
 
 /// Has the election timer of a server run out.
-fn stand(scene: &Shown, replica: u8) -> Html {
+fn stand(scene: &RaftScene, replica: u8) -> Html {
     let (session, playhead) = (scene.session.clone(), scene.playhead.clone());
     let onclick = Callback::from(move |_| {
         let playhead = playhead.clone();

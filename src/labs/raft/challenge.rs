@@ -5,7 +5,7 @@ use faultline_model::protocols::raft::{Rule, Rules};
 use super::run::Elections;
 use super::settings::RaftConfig;
 use super::words;
-use crate::experiment::{Experiment, words as said};
+use crate::experiment::{Experiment, words as labels};
 use crate::kit::setting::Config;
 use crate::ui::challenges::Condition;
 
@@ -16,14 +16,14 @@ pub fn condition(name: &str, value: &str, config: &RaftConfig, experiment: &Expe
     }
     if let Some(row) = RaftConfig::SETTINGS.iter().find(|row| row.key == name) {
         let now = row.value.write(config);
-        return Some(Condition { words: said::goal(row.label, "", value, &now), is_met: now == value });
+        return Some(Condition { words: labels::goal(row.label, "", value, &now), is_met: now == value });
     }
     let (subject, is_max) = match name.strip_suffix("_max") {
         Some(subject) => (subject, true),
         None => (name.strip_suffix("_min")?, false),
     };
     let Elections { n_won, without_leader, n_lost } = Elections::of(config, experiment);
-    let operations = experiment.told.operations();
+    let operations = experiment.recording.operations();
     let (label, now) = match subject {
         "lost" => (words::GOAL_LOST, n_lost as u64),
         "elections" => (words::GOAL_ELECTIONS, n_won as u64),
@@ -35,9 +35,9 @@ pub fn condition(name: &str, value: &str, config: &RaftConfig, experiment: &Expe
         _ => return None,
     };
     let goal: u64 = value.parse().ok()?;
-    let relation = if is_max { said::AT_MOST } else { said::AT_LEAST };
+    let relation = if is_max { labels::AT_MOST } else { labels::AT_LEAST };
     let is_met = if is_max { now <= goal } else { now >= goal };
-    Some(Condition { words: said::goal(label, relation, value, &now.to_string()), is_met })
+    Some(Condition { words: labels::goal(label, relation, value, &now.to_string()), is_met })
 }
 
 /// Whether this rule is taken away, and no other.

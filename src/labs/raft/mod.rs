@@ -15,9 +15,9 @@ mod trials;
 mod view;
 mod words;
 
-use super::{Exhibit, Report, Shown};
+use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::experiment::words as said;
+use crate::experiment::words as labels;
 use crate::kit::later::later;
 use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
@@ -45,10 +45,10 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: Shown = raft_picture::raft_still(still); }
+later! { pub static PICTURE: PictureQuery = raft_picture::raft_still(still); }
 
 /// The picture of a scenario, to look at.
-fn still(shown: &Shown) -> Html {
+fn still(shown: &PictureQuery) -> Html {
     crate::living::still::<RaftConfig>(shown)
         .unwrap_or_else(|| view::still(&RaftConfig::from_query(&shown.query).0, shown.room))
 }
@@ -57,14 +57,14 @@ fn still(shown: &Shown) -> Html {
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
     ("beside", words::RULES),
-    ("deeds-of-lab", said::DEEDS),
+    ("deeds-of-lab", labels::DEEDS),
     ("trials", words::TRIALS),
     ("elections", words::ELECTIONS),
     ("network", words::NETWORK),
-    ("through-time", said::THROUGH_TIME),
-    ("log-panel", said::LOG),
-    ("held", said::HELD),
-    ("steps-panel", said::STEPS),
+    ("through-time", labels::THROUGH_TIME),
+    ("log-panel", labels::LOG),
+    ("held", labels::HELD),
+    ("steps-panel", labels::STEPS),
     labs::PREDICTIONS,
     labs::CHALLENGES,
     labs::TAKE,
@@ -76,5 +76,5 @@ fn report(query: &str) -> Report {
     }
     let (config, notes) = RaftConfig::from_query(query);
     let experiment = run::experiment(&config);
-    Report { text: words::report(&config, &experiment), fingerprint: experiment.told.fingerprint(), notes }
+    Report { text: words::report(&config, &experiment), fingerprint: experiment.recording.fingerprint(), notes }
 }

@@ -43,12 +43,12 @@ pub fn unjudged(config: &RaftConfig) -> Experiment {
 
 /// Judges a run, also by what only leaders can break.
 pub fn judge(experiment: &Experiment) {
-    experiment.judged_also(|| vec![one_leader::judge(&*experiment.told)]);
+    experiment.judged_also(|| vec![one_leader::judge(&*experiment.recording)]);
 }
 
 impl Elections {
     pub fn of(config: &RaftConfig, experiment: &Experiment) -> Elections {
-        let told = &*experiment.told;
+        let told = &*experiment.recording;
         let lost = experiment.verdict(Property::NoAckedWriteLost);
         Elections {
             n_won: reigns(told).len().saturating_sub(1),

@@ -21,12 +21,12 @@ use crate::ui::desk::Desk;
 use crate::ui::narrow::Room;
 use crate::ui::timeline::caption;
 
-type Shown = Scene<RaftConfig>;
+type RaftScene = Scene<RaftConfig>;
 
-later! { static DEEDS: Shown = raft_below::raft_deeds(below::deeds); }
-later! { static PROMISES: Shown = raft_below::raft_promises(below::promises); }
-later! { static TRIALS: Shown = raft_below::raft_trials(below::trials); }
-later! { static DRAWERS: Shown = raft_below::raft_drawers(below::drawers); }
+later! { static DEEDS: RaftScene = raft_below::raft_deeds(below::deeds); }
+later! { static PROMISES: RaftScene = raft_below::raft_promises(below::promises); }
+later! { static TRIALS: RaftScene = raft_below::raft_trials(below::trials); }
+later! { static DRAWERS: RaftScene = raft_below::raft_drawers(below::drawers); }
 
 /// The rules beside the picture. The last one only matters in a case that takes four terms.
 const RULES: &[&str] = &["newest", "first", "log", "vote", "match", "majority"];
@@ -62,7 +62,7 @@ fn Staged(Visit { session }: &Visit<RaftConfig>) -> Html {
 }
 
 /// The picture with its messages, where things can be chosen by click, and the menu of what was chosen.
-fn stage(scene: &Shown, menu: Html) -> Html {
+fn stage(scene: &RaftScene, menu: Html) -> Html {
     let (playhead, system) = (&scene.playhead, &scene.systems[0]);
     let (desk, is_tall) = (scene.desk(system), scene.frame.room.is_narrow);
     let moment = Moment::at(scene.config(), playhead.at);
@@ -90,7 +90,7 @@ fn system(config: RaftConfig) -> System {
 pub fn still(config: &RaftConfig, room: Room) -> Html {
     let at = match config.script().at {
         Some(at) => at,
-        None => config.shown_at(run::unjudged(config).told.end()),
+        None => config.shown_at(run::unjudged(config).recording.end()),
     };
     picture(&Moment::at(config, at), room.is_narrow, &Desk::default())
 }

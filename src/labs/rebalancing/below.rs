@@ -9,7 +9,7 @@ use super::controls::more;
 use super::curves::{even, moved, tokens};
 use super::overload::{Both, overloaded};
 use super::panels::{clients, figures, loads};
-use super::run::Run;
+use super::run::RebalancingRun;
 use super::sampling::Curves;
 use super::settings::RebalancingConfig;
 use super::words;
@@ -29,7 +29,7 @@ type Rebalancing = Session<RebalancingConfig>;
 pub struct RebalancingVisit {
     pub session: Rebalancing,
     pub shown: RebalancingConfig,
-    pub run: Rc<Run>,
+    pub run: Rc<RebalancingRun>,
     pub curves: Option<Rc<Curves>>,
     pub frame: Frame,
 }

@@ -4,7 +4,7 @@ use faultline_model::decimal::Decimal;
 use faultline_model::placement::rebalance::{Cost, Stage, State};
 use faultline_model::tick::Tick;
 
-use super::run::Run;
+use super::run::RebalancingRun;
 use super::settings::{KINDS, RebalancingConfig, parse_node};
 use super::words;
 use crate::ui::challenges::Condition;
@@ -12,7 +12,7 @@ use crate::ui::number::grouped;
 use crate::values::choice_word;
 
 /// Marks one condition, under the scheme that is drawn; none that this lab does not know.
-pub fn condition(name: &str, value: &str, config: &RebalancingConfig, run: &Run) -> Option<Condition> {
+pub fn condition(name: &str, value: &str, config: &RebalancingConfig, run: &RebalancingRun) -> Option<Condition> {
     let side = run.side(config.kind);
     let (stages, end) = (side.stages(), side.end());
     let is_done = side.outcome.is_ok() && !stages.is_empty();

@@ -20,12 +20,12 @@ mod settings;
 mod view;
 mod words;
 
-use super::{Exhibit, Report, Shown};
+use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
 use crate::kit::later::later;
 use crate::kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
-use run::Run;
+use run::RebalancingRun;
 use settings::RebalancingConfig;
 use yew::{Html, html};
 
@@ -50,10 +50,10 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: Shown = rebalancing_picture::rebalancing_still(still); }
+later! { pub static PICTURE: PictureQuery = rebalancing_picture::rebalancing_still(still); }
 
 /// The picture of a scenario, to look at.
-fn still(shown: &Shown) -> Html {
+fn still(shown: &PictureQuery) -> Html {
     view::still_picture(&RebalancingConfig::from_query(&shown.query).0)
 }
 
@@ -79,6 +79,6 @@ const PARTS: &[Knob] = &[
 
 fn report(query: &str) -> Report {
     let (config, notes) = RebalancingConfig::from_query(query);
-    let run = Run::of(&config);
+    let run = RebalancingRun::of(&config);
     Report { text: words::report(&config, &run), fingerprint: run.fingerprint(), notes }
 }

@@ -3,7 +3,7 @@
 use faultline_model::placement::ring::letters;
 use yew::prelude::*;
 
-use super::run::{self, CLIENTS, Run, Side};
+use super::run::{self, CLIENTS, RebalancingRun, Side};
 use super::settings::{KINDS, Kind, RebalancingConfig};
 use super::words;
 use crate::ui::number::{fixed, grouped};
@@ -11,7 +11,7 @@ use crate::ui::panel::{hint, panel, status};
 use crate::ui::table::{Row, head, row, table, text};
 
 /// All schemes, with their closed forms and what a look-up needs.
-pub fn figures(config: &RebalancingConfig, run: &Run) -> Html {
+pub fn figures(config: &RebalancingConfig, run: &RebalancingRun) -> Html {
     let side_row = |(_, kind): &(&str, Kind)| {
         let side = run.side(*kind);
         let closed = run::closed(config, side, config.at);
@@ -34,7 +34,7 @@ pub fn figures(config: &RebalancingConfig, run: &Run) -> Html {
 }
 
 /// Ten clients, by hash mod N and by consistent hashing.
-pub fn clients(config: &RebalancingConfig, run: &Run) -> Html {
+pub fn clients(config: &RebalancingConfig, run: &RebalancingRun) -> Html {
     let owners = [Kind::ModN, Kind::Ring].map(|kind| run::clients(config, run.side(kind)));
     let [Some(by_mod), Some(by_ring)] = owners else {
         return panel("clients", words::CLIENTS_TITLE, vec![hint(words::NOTHING_CHANGES)]);
@@ -87,7 +87,7 @@ pub fn loads(side: &Side, at: usize) -> Html {
 }
 
 /// The short comparison beside the picture: a bar for each scheme, which also chooses what is drawn.
-pub fn compared(config: &RebalancingConfig, run: &Run, on_choose: &Callback<Kind>) -> Html {
+pub fn compared(config: &RebalancingConfig, run: &RebalancingRun, on_choose: &Callback<Kind>) -> Html {
     let at = config.at;
     let side_row = |(_, kind): &(&str, Kind)| {
         let (side, kind) = (run.side(*kind), *kind);

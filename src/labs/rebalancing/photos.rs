@@ -8,7 +8,7 @@ use faultline_model::placement::rebalance::State;
 use faultline_model::placement::ring::letters;
 use yew::prelude::*;
 
-use super::run::{Run, Side, placements};
+use super::run::{RebalancingRun, Side, placements};
 use super::settings::{Kind, RebalancingConfig};
 use super::words;
 use crate::ui::crash_rows::{machine_of_lines, squares, text};
@@ -71,7 +71,7 @@ const TALL: Frame = Frame {
 };
 
 /// The picture of a change. With very many servers there is none.
-pub fn photos(config: &RebalancingConfig, run: &Run, is_narrow: bool) -> Html {
+pub fn photos(config: &RebalancingConfig, run: &RebalancingRun, is_narrow: bool) -> Html {
     let frame = if is_narrow { &TALL } else { &WIDE };
     let Some(numbered) = Photos::of(config, run.side(Kind::ModN)) else { return nothing() };
     let other = (config.kind != Kind::ModN).then(|| Photos::of(config, run.side(config.kind))).flatten();
@@ -190,7 +190,7 @@ impl Frame {
     }
 
     /// Why photos move that are found by their number: one of them, worked out.
-    fn why(&self, config: &RebalancingConfig, run: &Run) -> Html {
+    fn why(&self, config: &RebalancingConfig, run: &RebalancingRun) -> Html {
         let Frame { is_tall, letters: size, side, .. } = *self;
         let [left, top] = self.sides[1];
         let top = top + if is_tall { 90 } else { 150 };
@@ -231,7 +231,7 @@ mod tests {
         let (config, notes) = RebalancingConfig::from_query(query);
         assert!(notes.is_empty(), "{notes:?}");
         let config = RebalancingConfig { kind, ..config };
-        let photos = Photos::of(&config, Run::of(&config).side(kind))?;
+        let photos = Photos::of(&config, RebalancingRun::of(&config).side(kind))?;
         assert_eq!(photos.rows.iter().flatten().sum::<usize>(), photos.n);
         Some([photos.n_moved, photos.n])
     }

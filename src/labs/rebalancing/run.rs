@@ -3,7 +3,9 @@
 use faultline_model::job::{self, Job};
 use faultline_model::maths::{self, placement::Closed};
 use faultline_model::placement::hash;
-use faultline_model::placement::rebalance::{Fault, Outcome, Placement, Plan, Scheme, Setup, Stage, State, plan};
+use faultline_model::placement::rebalance::{
+    Fault, Placement, Plan, RebalanceOutcome, Scheme, Setup, Stage, State, plan,
+};
 use faultline_model::placement::ring::Node;
 use faultline_model::prng::{Fnv1a, short_name};
 use faultline_model::tick::Tick;
@@ -20,7 +22,7 @@ pub const CLIENTS: [&str; 10] = ["ann", "bob", "cat", "dan", "eve", "fay", "gil"
 
 /// What all schemes came to, in the order of [`KINDS`].
 #[derive(Debug, Clone, PartialEq)]
-pub struct Run {
+pub struct RebalancingRun {
     /// What it is the run of.
     pub config: RebalancingConfig,
     pub sides: Vec<Side>,
@@ -34,7 +36,7 @@ pub struct Side {
     pub n_keys: u32,
     /// What a key weighs, in bytes.
     pub key_bytes: u64,
-    pub outcome: Result<Outcome, Fault>,
+    pub outcome: Result<RebalanceOutcome, Fault>,
 }
 
 /// All schemes being worked out, one after the other: a million keys take room, so only one has them.
@@ -45,9 +47,9 @@ pub struct Compare {
     sides: Vec<Side>,
 }
 
-impl Run {
+impl RebalancingRun {
     /// All of it at once.
-    pub fn of(config: &RebalancingConfig) -> Run {
+    pub fn of(config: &RebalancingConfig) -> RebalancingRun {
         job::run(Compare::new(config))
     }
 
@@ -74,7 +76,7 @@ impl Run {
     pub fn fingerprint(&self) -> String {
         let mut hash = Fnv1a::default();
         for side in &self.sides {
-            let name = side.outcome.as_ref().map_or_else(|_| "-".to_owned(), Outcome::fingerprint);
+            let name = side.outcome.as_ref().map_or_else(|_| "-".to_owned(), RebalanceOutcome::fingerprint);
             hash.bytes(name.as_bytes());
         }
         short_name(hash.mixed())
@@ -110,7 +112,7 @@ impl Compare {
         }
     }
 
-    fn finish(&mut self, kind: Kind, of: &Scaled, mut outcome: Result<Outcome, Fault>) {
+    fn finish(&mut self, kind: Kind, of: &Scaled, mut outcome: Result<RebalanceOutcome, Fault>) {
         for stage in outcome.iter_mut().flat_map(|outcome| &mut outcome.stages) {
             stage.duration = Tick(stage.duration.0 * of.scale);
         }
@@ -120,9 +122,9 @@ impl Compare {
 }
 
 impl Job for Compare {
-    type Output = Run;
+    type Output = RebalancingRun;
 
-    fn advance(&mut self, units: u32) -> Option<Run> {
+    fn advance(&mut self, units: u32) -> Option<RebalancingRun> {
         if let Some((of, kind, mut plan)) = self.present.take() {
             match plan.advance(units) {
                 Some(outcome) => self.finish(kind, &of, Ok(outcome)),
@@ -131,7 +133,7 @@ impl Job for Compare {
             return None;
         }
         let Some(kind) = self.todo.next() else {
-            return Some(Run { config: self.config.clone(), sides: std::mem::take(&mut self.sides) });
+            return Some(RebalancingRun { config: self.config.clone(), sides: std::mem::take(&mut self.sides) });
         };
         let of = setup(&self.config, kind);
         match plan(&of.setup) {
@@ -255,10 +257,10 @@ mod tests {
 
     #[test]
     fn few_keys_may_weigh_any_amount() {
-        let run = |query: &str| Run::of(&RebalancingConfig::from_query(query).0);
+        let run = |query: &str| RebalancingRun::of(&RebalancingConfig::from_query(query).0);
         let (light, heavy) = (run("n=4&keys=100&gb=100&do=add"), run("n=4&keys=100&gb=1000000&do=add"));
         for kind in [Kind::ModN, Kind::Ring, Kind::Jump] {
-            let moved = |run: &Run| {
+            let moved = |run: &RebalancingRun| {
                 let (_, stage, _) = run.side(kind).stage(0).expect("a change");
                 (u128::from(stage.n_moved) * u128::from(run.side(kind).key_bytes), u128::from(stage.duration.0))
             };
@@ -272,7 +274,7 @@ mod tests {
     #[test]
     fn every_scheme_agrees_with_its_closed_form_within_chance() {
         let config = RebalancingConfig::from_query("n=10&v=100&keys=100000&do=add").0;
-        let run = Run::of(&config);
+        let run = RebalancingRun::of(&config);
         for kind in [Kind::ModN, Kind::Rendezvous, Kind::Jump] {
             let side = run.side(kind);
             let (_, stage, _) = side.stage(0).expect("a change");

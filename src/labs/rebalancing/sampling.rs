@@ -4,7 +4,7 @@
 
 use faultline_model::job::Job;
 use faultline_model::maths::placement::{N_SEEDS, Sampled, Sampling};
-use faultline_model::placement::rebalance::{Change, Outcome, Plan, Scheme, Setup, plan};
+use faultline_model::placement::rebalance::{Change, Plan, RebalanceOutcome, Scheme, Setup, plan};
 use faultline_model::placement::ring::equal_nodes;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
@@ -36,7 +36,7 @@ pub struct Curves {
     /// For each number of virtual nodes.
     pub even: Vec<(u16, Sampled)>,
     /// The changes with so many tokens a node.
-    pub tokens: Vec<(u16, Outcome)>,
+    pub tokens: Vec<(u16, RebalanceOutcome)>,
     /// How many nodes evenness is that of.
     pub n_nodes: u16,
 }

@@ -9,7 +9,7 @@ use super::controls::{deeds, settings};
 use super::panels::compared;
 use super::photos::photos;
 use super::picture::{PictureVm, Shape, picture};
-use super::run::{self, Compare, Run};
+use super::run::{self, Compare, RebalancingRun};
 use super::sampling::use_curves;
 use super::settings::{Kind, RebalancingConfig};
 use super::words;
@@ -76,9 +76,9 @@ pub fn RebalancingLab() -> Html {
 fn stage(
     session: &Rebalancing,
     shown: &RebalancingConfig,
-    run: &Run,
+    run: &RebalancingRun,
     scene: &Scene,
-    work: &Work<Run>,
+    work: &Work<RebalancingRun>,
     is_narrow: bool,
 ) -> Html {
     let on_choose = {
@@ -105,7 +105,7 @@ fn stage(
 }
 
 /// The picture, with what it shows in a sentence.
-fn drawn(session: &Rebalancing, shown: &RebalancingConfig, run: &Run, scene: &Scene) -> Html {
+fn drawn(session: &Rebalancing, shown: &RebalancingConfig, run: &RebalancingRun, scene: &Scene) -> Html {
     let vm = scene.picture.as_ref();
     let on_select = {
         let session = session.clone();
@@ -137,14 +137,19 @@ struct Scene {
 }
 
 impl Scene {
-    fn of(shown: &RebalancingConfig, run: &Run) -> Scene {
+    fn of(shown: &RebalancingConfig, run: &RebalancingRun) -> Scene {
         let side = run.side(shown.kind);
         let owners = run::owners_of(&shown.key, side, shown.at, run::placements(shown, side, shown.at).as_ref());
         Scene { owners, picture: picture(side, shown.at, &shown.key, owners) }
     }
 }
 
-fn shape(shown: &RebalancingConfig, run: &Run, vm: &PictureVm, on_select: Option<&Callback<String>>) -> Html {
+fn shape(
+    shown: &RebalancingConfig,
+    run: &RebalancingRun,
+    vm: &PictureVm,
+    on_select: Option<&Callback<String>>,
+) -> Html {
     let side = run.side(shown.kind);
     let label = format!("{} {}", words::outcome(side, shown.at).join(" "), words::drawn(vm.drawn));
     match &vm.shape {
@@ -185,7 +190,7 @@ fn changes(session: &Rebalancing, shown: &RebalancingConfig) -> Html {
 
 /// The picture of a scenario, to look at.
 pub fn still_picture(config: &RebalancingConfig) -> Html {
-    let run = Run::of(config);
+    let run = RebalancingRun::of(config);
     let side = run.side(config.kind);
     match Scene::of(config, &run).picture {
         Some(vm) => shape(config, &run, &vm, None),

@@ -8,9 +8,9 @@ use faultline_model::tick::Tick;
 
 use super::overload::Both;
 use super::picture::Drawn;
-use super::run::{self, CLIENTS, Run, Side};
+use super::run::{self, CLIENTS, RebalancingRun, Side};
 use super::settings::{Kind, RebalancingConfig};
-use crate::ui::cell_map::Below;
+use crate::ui::cell_map::MapCaption;
 use crate::ui::number::{fixed, grouped};
 
 pub const STAGE: &str = "What moves";
@@ -214,7 +214,7 @@ pub fn fullest_short(config: &RebalancingConfig, side: &Side, at: usize) -> Stri
 }
 
 /// Why a scheme is not compared by its fullest node; nothing where all place the same keys.
-pub fn fewer_keys(config: &RebalancingConfig, run: &Run) -> Option<String> {
+pub fn fewer_keys(config: &RebalancingConfig, run: &RebalancingRun) -> Option<String> {
     let side = run.sides.iter().find(|side| side.outcome.is_ok() && side.n_keys < config.n_keys)?;
     Some(format!(
         "{} needs a score for each key on each server, so only {} keys are placed here. With so few keys, chance makes the servers less even than under the other schemes.",
@@ -283,12 +283,12 @@ pub fn middle(side: &Side, at: usize) -> Vec<String> {
 }
 
 /// What stands below cells where the page says nothing else of them.
-pub fn below(side: &Side, at: usize, drawn: Drawn) -> Option<Below> {
+pub fn below(side: &Side, at: usize, drawn: Drawn) -> Option<MapCaption> {
     let (before, stage, after) = side.stage(at)?;
     let least = percent(run::least_ppm(before, after), 1);
     let moved = if stage.moved_ppm() == 0 { "None".to_owned() } else { moved_short(side, at) };
     let thing = if matches!(drawn, Drawn::Keys { .. }) { "key" } else { "shard" };
-    Some(Below {
+    Some(MapCaption {
         total: format!("{moved} of the keys move. Fair shares need {least}."),
         from_a: format!("a {thing} that was on server A before"),
         moved: format!("a {thing} that has moved"),
@@ -456,7 +456,7 @@ pub fn client(owners: [u16; 2]) -> String {
 // --- The report
 
 /// The outcome as lines of text; what evidence is held against.
-pub fn report(config: &RebalancingConfig, run: &Run) -> String {
+pub fn report(config: &RebalancingConfig, run: &RebalancingRun) -> String {
     let mut lines = vec![
         format!(
             "Cluster: {} servers, {} keys, {}, {} MB/s each, seed {}",
@@ -551,7 +551,7 @@ fn evenness_sentence(closed_cv: Option<f64>, state: &State) -> String {
     )
 }
 
-fn client_lines(config: &RebalancingConfig, run: &Run) -> Vec<String> {
+fn client_lines(config: &RebalancingConfig, run: &RebalancingRun) -> Vec<String> {
     let owners = [Kind::ModN, Kind::Ring].map(|kind| run::clients(config, run.side(kind)));
     let [Some(by_mod), Some(by_ring)] = owners else { return Vec::new() };
     let moved = |owners: &[[u16; 2]]| owners.iter().filter(|owners| owners[0] != owners[1]).count();
@@ -602,7 +602,7 @@ pub fn goal_gb(min: &str) -> String {
 
 /// The panel on overload.
 pub mod overload {
-    use faultline_model::placement::overload::{Decider, Order, Outcome, Trouble};
+    use faultline_model::placement::overload::{Decider, Order, OverloadOutcome, Trouble};
 
     use super::super::overload::{Both, DECIDERS};
     use crate::ui::number::{fixed, grouped};
@@ -662,7 +662,7 @@ pub mod overload {
     }
 
     /// A row of [`SUMS_HEAD`].
-    pub fn sums(outcome: &Outcome) -> Vec<String> {
+    pub fn sums(outcome: &OverloadOutcome) -> Vec<String> {
         vec![
             percent(outcome.failed_permille()),
             percent(outcome.late_permille()),
@@ -688,7 +688,7 @@ pub mod overload {
     }
 
     /// The lanes of one of them, in a sentence.
-    pub fn lanes(decider: Decider, outcome: &Outcome) -> String {
+    pub fn lanes(decider: Decider, outcome: &OverloadOutcome) -> String {
         format!(
             "{}: every server over forty minutes. At most {} were declared dead at once. False alarms: {}.",
             self::decider(decider),
@@ -707,7 +707,7 @@ pub mod overload {
 
     /// Lines of the report.
     pub fn lines(both: &Both) -> Vec<String> {
-        let line = |(decider, outcome): (&Decider, &Outcome)| {
+        let line = |(decider, outcome): (&Decider, &OverloadOutcome)| {
             let last = match outcome.last_failure_s() {
                 Some(second) => format!("the last request failed after {} min", second / 60),
                 None => "no request failed".to_owned(),

@@ -1,7 +1,7 @@
 //! The picture: what Ana asks for becomes a line of the leader's log, the followers repeat it, and each server shows
 //! the table that it comes to.
 
-use faultline_model::statements::{Column, Outcome, Table};
+use faultline_model::statements::{Column, ReplayOutcome, Table};
 use yew::prelude::*;
 
 use super::words;
@@ -28,7 +28,7 @@ const WIDE: Frame = Frame { is_tall: false, width: 900, server: 270, letters: [3
 const TALL: Frame = Frame { is_tall: true, width: 358, server: 174, letters: [20, 14, 12] };
 
 /// The leader, its log, and the followers' tables.
-pub fn drawing(outcome: &Outcome, is_narrow: bool) -> Html {
+pub fn drawing(outcome: &ReplayOutcome, is_narrow: bool) -> Html {
     let frame = if is_narrow { &TALL } else { &WIDE };
     let n = outcome.followers.len() as i32;
     let each = frame.height(outcome);
@@ -68,7 +68,7 @@ pub fn drawing(outcome: &Outcome, is_narrow: bool) -> Html {
 
 impl Frame {
     /// How high each server is: as the fullest one needs.
-    fn height(&self, outcome: &Outcome) -> i32 {
+    fn height(&self, outcome: &ReplayOutcome) -> i32 {
         let [name, row, line] = self.letters;
         let tables = std::iter::once(&outcome.leader).chain(&outcome.followers);
         let n_rows = tables.map(|table| table.rows().len()).max().unwrap_or_default();
@@ -78,7 +78,7 @@ impl Frame {
     }
 
     /// A server with the newest lines of the log and its table. The leader has the number 0.
-    fn server(&self, outcome: &Outcome, replica: u8, table: &Table, [x, y]: [i32; 2], height: i32) -> Html {
+    fn server(&self, outcome: &ReplayOutcome, replica: u8, table: &Table, [x, y]: [i32; 2], height: i32) -> Html {
         let Frame { is_tall, letters: [name, row, line], .. } = *self;
         let width = if is_tall && replica == 0 { 226 } else { self.server };
         let (left, top) = (x - width / 2, y - height / 2);
@@ -136,7 +136,7 @@ impl Frame {
     }
 
     /// Ana, who posts, and what comes of it.
-    fn ana(&self, outcome: &Outcome, [leader, y]: [i32; 2]) -> Html {
+    fn ana(&self, outcome: &ReplayOutcome, [leader, y]: [i32; 2]) -> Html {
         if outcome.log.is_empty() {
             return nothing();
         }

@@ -10,7 +10,7 @@ mod run;
 mod settings;
 mod words;
 
-use super::{Exhibit, Report, Shown};
+use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
 use crate::kit::later::later;
 use crate::kit::setting::{Config, lockable, n_lockable};
@@ -39,10 +39,10 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: Shown = replication_log_picture::replication_log_still(still); }
+later! { pub static PICTURE: PictureQuery = replication_log_picture::replication_log_still(still); }
 
 /// The picture of a scenario, to look at.
-fn still(shown: &Shown) -> Html {
+fn still(shown: &PictureQuery) -> Html {
     drawing::drawing(&run::outcome(&LogConfig::from_query(&shown.query).0), shown.room.is_narrow)
 }
 

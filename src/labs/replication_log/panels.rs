@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::statements::{BadLine, Column, Difference, Outcome, Script, Table};
+use faultline_model::statements::{BadLine, Column, Difference, ReplayOutcome, Script, Table};
 use yew::prelude::*;
 
 use super::drawing::drawing;
@@ -61,7 +61,7 @@ pub fn ReplicationLogLab() -> Html {
 }
 
 /// What the picture shows, as lists and tables.
-fn twin(outcome: &Outcome) -> Html {
+fn twin(outcome: &ReplayOutcome) -> Html {
     html! {
         <section class="panel twin" aria-label={words::TWIN}>
             <h2>{ words::TWIN }</h2>
@@ -114,7 +114,7 @@ fn named(session: &Session<LogConfig>, on_select: Callback<String>) -> Html {
     select(words::SCRIPT_LABEL, options, &now, on_select)
 }
 
-fn log(outcome: &Outcome) -> Html {
+fn log(outcome: &ReplayOutcome) -> Html {
     let lines = outcome.log.iter().enumerate();
     html! {
         <div class="written" role="region" tabindex="0" aria-label={words::WRITTEN}>
@@ -130,7 +130,7 @@ fn log(outcome: &Outcome) -> Html {
 }
 
 /// A replica's table; what its leader has otherwise is marked.
-fn table_of(name: &str, replica: u8, own: &Table, outcome: &Outcome) -> Html {
+fn table_of(name: &str, replica: u8, own: &Table, outcome: &ReplayOutcome) -> Html {
     let differs = |row: u8, column: Column| {
         let is_it = |found: &&Difference| (found.replica, found.row, found.column) == (replica, row, column);
         outcome.differences.iter().find(is_it)

@@ -1,17 +1,17 @@
 //! Puts a configuration to the model.
 
 use faultline_model::prng::{Fnv1a, short_name};
-use faultline_model::statements::{Column, Outcome, Row, run};
+use faultline_model::statements::{Column, ReplayOutcome, Row, run};
 
 use super::settings::LogConfig;
 
 /// The log, and what everybody's table comes to.
-pub fn outcome(config: &LogConfig) -> Outcome {
+pub fn outcome(config: &LogConfig) -> ReplayOutcome {
     run(&config.statements, &config.setting())
 }
 
 /// A short name of all that came of a script: the log, and every cell of every table.
-pub fn fingerprint(outcome: &Outcome) -> String {
+pub fn fingerprint(outcome: &ReplayOutcome) -> String {
     let mut hash = Fnv1a::default();
     let mut line = |text: &str| {
         hash.bytes(text.as_bytes());

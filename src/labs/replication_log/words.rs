@@ -1,7 +1,7 @@
 //! The lab's labels, and its outcome in sentences.
 
 use faultline_model::placement::ring::letters;
-use faultline_model::statements::{Cause, Cell as Value, Difference, LogLine, Outcome};
+use faultline_model::statements::{Cause, Cell as Value, Difference, LogLine, ReplayOutcome};
 
 use super::settings::{LogConfig, Written};
 
@@ -79,7 +79,7 @@ pub fn shortened(text: &str, letters: usize) -> String {
 }
 
 /// The picture in a sentence.
-pub fn picture(outcome: &Outcome) -> String {
+pub fn picture(outcome: &ReplayOutcome) -> String {
     let (n, followers) = (outcome.log.len(), outcome.followers.len());
     format!(
         "A leader's table, its log of {n} entries, and the tables of {followers} followers. {}",
@@ -101,7 +101,7 @@ pub fn log_line(line: &LogLine) -> String {
 }
 
 /// Where the followers' tables differ and why, or that they do not; and what went otherwise than the script has it.
-pub fn differences(outcome: &Outcome) -> Vec<String> {
+pub fn differences(outcome: &ReplayOutcome) -> Vec<String> {
     let mut lines: Vec<String> = outcome.remarks.iter().map(ToString::to_string).collect();
     if outcome.is_unreadable {
         lines
@@ -134,7 +134,7 @@ fn because(cause: Cause) -> &'static str {
 }
 
 /// The outcome as lines of text; what evidence is held against.
-pub fn report(config: &LogConfig, outcome: &Outcome) -> String {
+pub fn report(config: &LogConfig, outcome: &ReplayOutcome) -> String {
     let mut lines = vec![format!("What the leader logs: {}", written(config.written))];
     lines.extend(outcome.log.iter().map(|line| format!("  {}", log_line(line))));
     lines.extend(differences(outcome));

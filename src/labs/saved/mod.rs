@@ -19,7 +19,7 @@ use faultline_model::prng::{Fnv1a, short_name};
 use faultline_model::storage::power_cut::{self, Cut, Plan};
 use yew::{Html, html};
 
-use super::{Exhibit, Report, Shown};
+use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
 use crate::kit::later::later;
 use crate::kit::setting::{Config, lockable, n_lockable};
@@ -47,10 +47,10 @@ pub const EXHIBIT: Exhibit = Exhibit {
     ],
 };
 
-later! { pub static PICTURE: Shown = saved_picture::saved_still(still); }
+later! { pub static PICTURE: PictureQuery = saved_picture::saved_still(still); }
 
 /// The picture of a scenario, to look at.
-fn still(shown: &Shown) -> Html {
+fn still(shown: &PictureQuery) -> Html {
     let config = SavedConfig::from_query(&shown.query).0;
     let plan = config.plan();
     drawing::drawing(&plan, &cuts(&plan, config.has_cut), shown.room.is_narrow, None)

@@ -13,19 +13,19 @@ use super::{run, words};
 use crate::experiment::breaker::goal::challenges;
 use crate::experiment::breaker::{Quest, breakable_promises, search};
 use crate::experiment::scene::Scene;
-use crate::experiment::words as said;
+use crate::experiment::words as labels;
 use crate::kit::drawers::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer, moving_drawer};
 use crate::kit::later::later;
 use crate::ui::desk::{Offer, Offers};
 use crate::ui::panel::{nothing, once_running};
 use crate::values::ours;
 
-type Shown = Scene<LeaderConfig>;
+type LeaderScene = Scene<LeaderConfig>;
 
 later! { static SEARCH: Quest<LeaderConfig> = single_leader_search::single_leader_search(look); }
 
 /// The promises in a line, each with a way to see it broken.
-pub fn promises(scene: &Shown) -> Html {
+pub fn promises(scene: &LeaderScene) -> Html {
     run::judge(&scene.systems[0].experiment);
     breakable_promises(scene, &SEARCH)
 }
@@ -35,26 +35,26 @@ fn look(quest: &Quest<LeaderConfig>) -> Html {
     search(quest, run::question(quest.scene.config(), quest.property))
 }
 
-static PANELS: Panels<Shown> = Panels {
+static PANELS: Panels<LeaderScene> = Panels {
     drawers: &[
         challenges_drawer(marked),
         moving_drawer("drawer-logs", words::LOGS, |scene| {
             once_running(|| log_panel(scene.config(), scene.playhead.at))
         }),
         drawer("drawer-costs", words::COSTS, |scene| once_running(|| costs(scene))),
-        drawer(SETTINGS_DRAWER, said::SETTINGS, settings),
+        drawer(SETTINGS_DRAWER, labels::SETTINGS, settings),
     ],
     report: |scene| words::report(scene.config(), &scene.systems[0].experiment),
 };
 
 /// All that the lab offers.
-pub fn drawers(scene: &Shown) -> Html {
+pub fn drawers(scene: &LeaderScene) -> Html {
     run::judge(&scene.systems[0].experiment);
     scene.drawers(scene.clone(), &PANELS)
 }
 
 /// What is chosen less often.
-fn settings(scene: &Shown) -> Html {
+fn settings(scene: &LeaderScene) -> Html {
     html! {
         <div class="panels">
             <div class="column">{ reading(&scene.session) }{ network(&scene.session) }</div>
@@ -63,18 +63,18 @@ fn settings(scene: &Shown) -> Html {
     }
 }
 
-fn costs(scene: &Shown) -> Html {
+fn costs(scene: &LeaderScene) -> Html {
     failover_panel(scene.config(), &scene.systems[0].experiment)
 }
 
-fn marked(scene: &Shown) -> Html {
+fn marked(scene: &LeaderScene) -> Html {
     challenges(scene, &SEARCH, |scene, name, value| {
         condition(name, value, scene.config(), &scene.systems[0].experiment)
     })
 }
 
 /// What can be done to the cluster at the playhead.
-pub fn deeds(scene: &Shown) -> Html {
+pub fn deeds(scene: &LeaderScene) -> Html {
     let key = ours("x");
     let asks = [
         Offer { label: words::WRITE, key, action: None },

@@ -12,14 +12,14 @@ use super::settings::LeaderConfig;
 use super::words;
 use crate::experiment::breaker::goal;
 use crate::experiment::script::Scripted;
-use crate::experiment::{Experiment, words as said};
+use crate::experiment::{Experiment, words as labels};
 use crate::ui::challenges::Condition;
 
 /// Marks one condition; none that this lab does not know.
 pub fn condition(name: &str, value: &str, config: &LeaderConfig, experiment: &Experiment) -> Option<Condition> {
     if let Some(property) = promise(name) {
         let is_met = !experiment.breaks(property) && value == "kept";
-        return Some(Condition { words: said::property(property).to_owned(), is_met });
+        return Some(Condition { words: labels::property(property).to_owned(), is_met });
     }
     if let Some(broken) = goal::condition(name, value, config, experiment) {
         return Some(broken);
@@ -37,7 +37,7 @@ pub fn condition(name: &str, value: &str, config: &LeaderConfig, experiment: &Ex
             "lat" => (words::LATENCY_LABEL, config.latency.to_string()),
             _ => (words::SERVICE_LABEL, config.service.compact()),
         };
-        return Some(Condition { words: said::goal(words, "", value, &now), is_met: now == value });
+        return Some(Condition { words: labels::goal(words, "", value, &now), is_met: now == value });
     }
     let (subject, is_max) = match name.strip_suffix("_max") {
         Some(subject) => (subject, true),
@@ -45,15 +45,16 @@ pub fn condition(name: &str, value: &str, config: &LeaderConfig, experiment: &Ex
     };
     let (label, now, shown) = counted(subject, config, experiment)?;
     let goal = if subject.ends_with("_ms") { us(value)? } else { value.parse().ok()? };
-    let relation = if is_max { said::AT_MOST } else { said::AT_LEAST };
+    let relation = if is_max { labels::AT_MOST } else { labels::AT_LEAST };
     let is_met = if is_max { now <= goal } else { now >= goal };
-    Some(Condition { words: said::goal(label, relation, value, &shown), is_met })
+    Some(Condition { words: labels::goal(label, relation, value, &shown), is_met })
 }
 
 /// One more replica that loses an acknowledged write if it crashes for good, right after a client was told something;
 /// and when.
 fn losing_crash(config: &LeaderConfig, experiment: &Experiment) -> Option<(u8, Tick)> {
-    let answers = experiment.told.operations().iter().filter(|it| it.outcome.is_done()).filter_map(|it| it.returned);
+    let answers =
+        experiment.recording.operations().iter().filter(|it| it.outcome.is_done()).filter_map(|it| it.returned);
     let moments: Vec<Tick> = answers.map(|at| at + Tick(1)).collect();
     let crashes = (0..config.n_replicas()).flat_map(|replica| moments.iter().map(move |at| (replica, *at)));
     crashes.into_iter().find(|(replica, at)| {
@@ -77,17 +78,17 @@ fn promise(name: &str) -> Option<Property> {
 
 /// What is counted, in words; how many there are, or how many microseconds; and how that is said.
 fn counted(subject: &str, config: &LeaderConfig, experiment: &Experiment) -> Option<(&'static str, u64, String)> {
-    let told = &*experiment.told;
-    let cost = Cost::of(config, experiment, told.end());
+    let recording = &*experiment.recording;
+    let cost = Cost::of(config, experiment, recording.end());
     let count = |label, n: usize| Some((label, n as u64, n.to_string()));
     let time = |label, span: Option<Tick>| {
-        let shown = span.map_or_else(|| words::NONE.to_owned(), said::span);
+        let shown = span.map_or_else(|| words::NONE.to_owned(), labels::span);
         Some((label, span.map_or(u64::MAX, |span| span.0), shown))
     };
     match subject {
-        "leader_crashes" => count(words::GOAL_CRASHES, n_leader_crashes(told)),
-        "writes" => count(words::GOAL_WRITES, n_done(told, true)),
-        "reads" => count(words::GOAL_READS, n_done(told, false)),
+        "leader_crashes" => count(words::GOAL_CRASHES, n_leader_crashes(recording)),
+        "writes" => count(words::GOAL_WRITES, n_done(recording, true)),
+        "reads" => count(words::GOAL_READS, n_done(recording, false)),
         "failovers" => count(words::GOAL_FAILOVERS, cost.n_failovers),
         "refused" => count(words::GOAL_UNANSWERED, cost.n_writes_unanswered),
         "without_leader_ms" => time(words::GOAL_WITHOUT, Some(cost.without_leader)),
@@ -98,8 +99,8 @@ fn counted(subject: &str, config: &LeaderConfig, experiment: &Experiment) -> Opt
 }
 
 /// How many writes or reads were done: whoever refuses work solves nothing.
-fn n_done(told: &dyn Recording, is_write: bool) -> usize {
-    let of_kind = told.operations().iter().filter(|it| it.action.is_write() == is_write);
+fn n_done(recording: &dyn Recording, is_write: bool) -> usize {
+    let of_kind = recording.operations().iter().filter(|it| it.action.is_write() == is_write);
     of_kind.filter(|it| it.outcome.is_done()).count()
 }
 

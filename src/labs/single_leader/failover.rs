@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::run::{Cost, Variant, compared};
 use super::settings::LeaderConfig;
 use super::words;
-use crate::experiment::{Experiment, words as said};
+use crate::experiment::{Experiment, words as labels};
 use crate::link;
 use crate::route::Route;
 use crate::site::Link;
@@ -18,7 +18,7 @@ use crate::ui::table::{Row, head, row, table};
 pub fn failover_panel(config: &LeaderConfig, experiment: &Experiment) -> Html {
     let line = |(variant, cost): (Variant, Cost)| {
         let cells = vec![
-            said::span(cost.without_leader),
+            labels::span(cost.without_leader),
             cost.n_failovers.to_string(),
             cost.n_writes_lost.to_string(),
             cost.n_writes_unanswered.to_string(),

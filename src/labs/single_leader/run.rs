@@ -86,13 +86,15 @@ pub fn unjudged(config: &LeaderConfig) -> Experiment {
 
 /// Judges a run, also by what only leaders can break.
 pub fn judge(experiment: &Experiment) {
-    let told = &*experiment.told;
-    experiment.judged_also(|| vec![one_leader::judge(told), consistent_prefix::judge(&Past::of(told.operations()))]);
+    let recording = &*experiment.recording;
+    experiment.judged_also(|| {
+        vec![one_leader::judge(recording), consistent_prefix::judge(&Past::of(recording.operations()))]
+    });
 }
 
 /// What each setting costs; `own` is the page's run.
 pub fn compared(config: &LeaderConfig, own: &Experiment) -> Vec<(Variant, Cost)> {
-    let until = own.told.end();
+    let until = own.recording.end();
     let cost = |variant: Variant| {
         let config = variant.of(config);
         match variant {
@@ -106,7 +108,7 @@ pub fn compared(config: &LeaderConfig, own: &Experiment) -> Vec<(Variant, Cost)>
 impl Cost {
     /// What a run cost, up to a time.
     pub fn of(config: &LeaderConfig, experiment: &Experiment, until: Tick) -> Cost {
-        let told = &*experiment.told;
+        let told = &*experiment.recording;
         let of = |is_write| {
             let those = told.operations().iter().filter(|operation| operation.action.is_write() == is_write);
             those.cloned().collect::<Vec<Operation>>()
@@ -140,12 +142,12 @@ fn n_failovers(reigns: &[Reign]) -> usize {
 }
 
 /// How often the steps crash a replica that leads.
-pub fn n_leader_crashes(told: &dyn Recording) -> usize {
-    let crashes = told.steps().iter().filter_map(|step| match step.deed {
+pub fn n_leader_crashes(recording: &dyn Recording) -> usize {
+    let crashes = recording.steps().iter().filter_map(|step| match step.deed {
         Action::Crash(replica) => Some((replica, step.at)),
         _ => None,
     });
-    let reigns = reigns(told);
+    let reigns = reigns(recording);
     let ended = |(replica, at): &(u8, Tick)| {
         reigns.iter().any(|reign| reign.replica == *replica && reign.from <= *at && reign.to == Some(*at))
     };

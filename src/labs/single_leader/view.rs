@@ -20,11 +20,11 @@ use crate::ui::cluster_layout::Size;
 use crate::ui::film::Film;
 use crate::ui::panel::hint;
 
-type Shown = Scene<LeaderConfig>;
+type LeaderScene = Scene<LeaderConfig>;
 
-later! { static DEEDS: Shown = single_leader_below::single_leader_deeds(below::deeds); }
-later! { static PROMISES: Shown = single_leader_below::single_leader_promises(below::promises); }
-later! { static DRAWERS: Shown = single_leader_below::single_leader_drawers(below::drawers); }
+later! { static DEEDS: LeaderScene = single_leader_below::single_leader_deeds(below::deeds); }
+later! { static PROMISES: LeaderScene = single_leader_below::single_leader_promises(below::promises); }
+later! { static DRAWERS: LeaderScene = single_leader_below::single_leader_drawers(below::drawers); }
 
 later! { static LIVING: Session<LeaderConfig> = single_leader_living::single_leader_living(living::page); }
 
@@ -59,7 +59,7 @@ fn Staged(Visit { session }: &Visit<LeaderConfig>) -> Html {
 }
 
 /// The sizes and what follows from them.
-fn chosen(scene: &Shown) -> Html {
+fn chosen(scene: &LeaderScene) -> Html {
     html! {
         <>
             { sizes(&scene.session) }
@@ -83,7 +83,7 @@ fn system(config: LeaderConfig) -> System {
 pub fn picture(config: &LeaderConfig, size: Size) -> Html {
     let experiment = run::experiment(config);
     experiment.verdicts();
-    let film = Film::of(experiment.told.clone());
+    let film = Film::of(experiment.recording.clone());
     let at = config.shown_at(film.end());
     let held = held_lines(&held_at(&config.protocol(), &config.setup(), at));
     let picture = Cluster {

@@ -138,7 +138,7 @@ pub fn median(latencies: Option<Latencies>) -> String {
 
 /// The outcome as lines of text; what evidence is held against.
 pub fn report(config: &LeaderConfig, experiment: &Experiment) -> String {
-    let own = Cost::of(config, experiment, experiment.told.end());
+    let own = Cost::of(config, experiment, experiment.recording.end());
     let mut lines =
         vec![format!("Followers: {}, acknowledging {}", config.followers, config.acks), acknowledged(config)];
     lines.extend(words::outcome(experiment));

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::requests::{Outcome, Settings};
+use faultline_model::requests::{ServiceOutcome, Settings};
 use yew::prelude::*;
 
 use super::challenge::condition;
@@ -27,15 +27,15 @@ const WORK: work::Words =
 
 /// A run.
 #[derive(Clone)]
-pub struct Run {
+pub struct StormRun {
     pub session: Session<StormConfig>,
     /// What it is the run of. The session may have gone on since.
     pub settings: Settings,
-    pub outcome: Rc<Outcome>,
+    pub outcome: Rc<ServiceOutcome>,
 }
 
 /// What the parts below and beside the picture are made from.
-pub type StormVisit = FilmVisit<Run>;
+pub type StormVisit = FilmVisit<StormRun>;
 
 /// What the run promised, in a line that unfolds.
 pub fn promises(of: &StormVisit) -> Html {

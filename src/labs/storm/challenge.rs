@@ -1,13 +1,13 @@
 //! Goals that the page marks.
 
-use faultline_model::requests::{Outcome, Recovery, Settings, Trouble};
+use faultline_model::requests::{Recovery, ServiceOutcome, Settings, Trouble};
 use faultline_model::tick::parse_duration;
 
 use super::words;
 use crate::ui::challenges::Condition;
 
 /// Marks one condition; none that this lab does not know.
-pub fn condition(name: &str, value: &str, settings: &Settings, outcome: &Outcome) -> Option<Condition> {
+pub fn condition(name: &str, value: &str, settings: &Settings, outcome: &ServiceOutcome) -> Option<Condition> {
     let seconds = || parse_duration(&format!("{value}s")).ok();
     let (words, is_met) = match name {
         "back_max" => {

@@ -5,7 +5,7 @@ use faultline_model::job::Job;
 use faultline_model::maths::interval::Mean;
 use faultline_model::maths::storm::telling_end;
 use faultline_model::requests::crowd::{Effort, Rest, update};
-use faultline_model::requests::{Breaker, Order, Pause, Recovery, Run, Settings};
+use faultline_model::requests::{Breaker, Order, Pause, Recovery, ServiceJob, Settings};
 use faultline_model::tick::Tick;
 
 /// How many runs of each there are.
@@ -73,7 +73,7 @@ pub struct Trials {
     /// Of the present cure: what each run came to, in seconds.
     n_done: u32,
     after_s: Vec<f64>,
-    run: Option<Run>,
+    run: Option<ServiceJob>,
 }
 
 impl Trials {
@@ -92,7 +92,7 @@ impl Job for Trials {
 
     fn advance(&mut self, units: u32) -> Option<Vec<Tally>> {
         let settings = self.settings();
-        let outcome = self.run.get_or_insert_with(|| Run::new(&settings)).advance(units)?;
+        let outcome = self.run.get_or_insert_with(|| ServiceJob::new(&settings)).advance(units)?;
         self.run = None;
         self.n_done += 1;
         match outcome.recovery {

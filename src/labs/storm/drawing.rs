@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::requests::{Outcome, Settings, Trouble};
+use faultline_model::requests::{ServiceOutcome, Settings, Trouble};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
@@ -17,13 +17,13 @@ use crate::ui::reached::{moved, reached, set};
 /// What is drawn of a run, wherever its playhead is.
 pub struct Drawing {
     settings: Settings,
-    outcome: Rc<Outcome>,
+    outcome: Rc<ServiceOutcome>,
     layout: &'static Layout,
     curves: Curves,
 }
 
 impl Drawing {
-    pub fn new(settings: &Settings, outcome: &Rc<Outcome>, is_narrow: bool) -> Drawing {
+    pub fn new(settings: &Settings, outcome: &Rc<ServiceOutcome>, is_narrow: bool) -> Drawing {
         let layout = if is_narrow { &TALL } else { &WIDE };
         let curves = curves(settings, outcome, layout);
         Drawing { settings: *settings, outcome: outcome.clone(), layout, curves }

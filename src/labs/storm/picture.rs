@@ -3,7 +3,7 @@
 //! A card stands for a round number of requests. It is hatched once nobody waits for them any more. The chart holds the
 //! whole run; the page shows as much of it as the playhead has reached.
 
-use faultline_model::requests::{EventKind, Outcome, Recovery, SLOT, SLOTS_IN_SECOND, Settings, Slot, Trouble};
+use faultline_model::requests::{EventKind, Recovery, SLOT, SLOTS_IN_SECOND, ServiceOutcome, Settings, Slot, Trouble};
 use faultline_model::tick::Tick;
 
 use super::words;
@@ -91,7 +91,7 @@ pub struct Moment {
 }
 
 /// The sum of a count over the second around a moment.
-fn around(outcome: &Outcome, at: Tick, count: fn(&Slot) -> u32) -> u32 {
+fn around(outcome: &ServiceOutcome, at: Tick, count: fn(&Slot) -> u32) -> u32 {
     let slot = (at.0 / SLOT.0) as usize;
     let from = slot.saturating_sub(SLOTS_IN_SECOND);
     outcome.slots.iter().take(slot.max(1)).skip(from).map(count).sum()
@@ -108,7 +108,7 @@ fn round_part(n: u32) -> u32 {
 }
 
 /// The run at a moment.
-pub fn moment(settings: &Settings, outcome: &Outcome, at: Tick, layout: &Layout) -> Moment {
+pub fn moment(settings: &Settings, outcome: &ServiceOutcome, at: Tick, layout: &Layout) -> Moment {
     let slot = outcome.slots.get((at.0 / SLOT.0) as usize).or(outcome.slots.last()).copied().unwrap_or_default();
     let sum = |count: fn(&Slot) -> u32| around(outcome, at, count);
     let (sent, answered) = (sum(|slot| slot.n_sent), sum(|slot| slot.n_answered));
@@ -191,7 +191,7 @@ pub struct Curves {
 const STEP: i32 = 3;
 
 /// The chart of a run.
-pub fn curves(settings: &Settings, outcome: &Outcome, layout: &Layout) -> Curves {
+pub fn curves(settings: &Settings, outcome: &ServiceOutcome, layout: &Layout) -> Curves {
     let [left, right, top, bottom] = layout.chart;
     let x = |at| x_of(at, settings.end, [left, right]);
     let n_points = (right - left) / STEP;
@@ -252,7 +252,7 @@ fn times(settings: &Settings, layout: &Layout) -> Vec<(String, i32)> {
 }
 
 /// When the breaker was open or tested the service.
-fn open(settings: &Settings, outcome: &Outcome) -> Vec<[Tick; 2]> {
+fn open(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[Tick; 2]> {
     let mut spans: Vec<[Tick; 2]> = Vec::new();
     let mut since = None;
     for event in &outcome.events {
@@ -269,7 +269,7 @@ fn open(settings: &Settings, outcome: &Outcome) -> Vec<[Tick; 2]> {
 /// What is written into the chart, where there is room for it.
 fn notes(
     settings: &Settings,
-    outcome: &Outcome,
+    outcome: &ServiceOutcome,
     layout: &Layout,
     (asked_y, has_storm): (i32, bool),
 ) -> Vec<(&'static str, i32, i32, bool)> {

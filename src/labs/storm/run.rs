@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use faultline_model::job;
-use faultline_model::requests::{Outcome, Run, Settings};
+use faultline_model::requests::{ServiceJob, ServiceOutcome, Settings};
 use faultline_model::tick::Tick;
 
 use crate::kit::newest::Newest;
@@ -12,16 +12,16 @@ use crate::ui::diary;
 use crate::ui::film::Film;
 
 thread_local! {
-    static NEWEST: Newest<Settings, Outcome> = const { Newest::none() };
+    static NEWEST: Newest<Settings, ServiceOutcome> = const { Newest::none() };
 }
 
 /// What a run comes to.
-pub fn outcome(settings: &Settings) -> Rc<Outcome> {
-    NEWEST.with(|newest| newest.of(settings, |settings| job::run(Run::new(settings))))
+pub fn outcome(settings: &Settings) -> Rc<ServiceOutcome> {
+    NEWEST.with(|newest| newest.of(settings, |settings| job::run(ServiceJob::new(settings))))
 }
 
 /// The run for the timeline: what happened, and a stop every half second, since something always goes on.
-pub fn film(outcome: &Outcome, end: Tick) -> Rc<Film> {
+pub fn film(outcome: &ServiceOutcome, end: Tick) -> Rc<Film> {
     const STOP: u64 = Tick::SECOND.0 / 2;
     let mut stops: Vec<(Tick, String)> = (1..=end.0 / STOP).map(|nth| (Tick(nth * STOP), String::new())).collect();
     for event in &outcome.events {

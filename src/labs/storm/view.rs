@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::requests::{Outcome, Run, Settings};
+use faultline_model::requests::{ServiceJob, ServiceOutcome, Settings};
 use yew::prelude::*;
 
 use super::below::{self, StormVisit};
@@ -31,11 +31,12 @@ later! { static DRAWERS: StormVisit = storm_below::storm_drawers(below::drawers)
 pub fn StormLab() -> Html {
     let session = use_session::<StormConfig>();
     let run = session.config.run;
-    let work = use_work(run, || Some(WithSettings(run, Run::new(&run))));
+    let work = use_work(run, || Some(WithSettings(run, ServiceJob::new(&run))));
     let room = use_room();
     // What is shown keeps the outcome, so no other one is at its place.
     let made = work.output.as_ref().map(|made| Rc::as_ptr(&made.1) as usize);
-    let shown = use_memo((made, room.is_narrow), |_| work.output.as_deref().map(|made| Rc::new(Shown::of(made, room))));
+    let shown =
+        use_memo((made, room.is_narrow), |_| work.output.as_deref().map(|made| Rc::new(DrawnStorm::of(made, room))));
     let progress = work::bar(&work.progress, &WORK);
     match &*shown {
         Some(shown) => html! { <Page {session} shown={shown.clone()} {progress} is_settled={work.is_settled} /> },
@@ -46,7 +47,7 @@ pub fn StormLab() -> Html {
 #[derive(Properties, PartialEq)]
 struct PageProps {
     session: Session<StormConfig>,
-    shown: Rc<Shown>,
+    shown: Rc<DrawnStorm>,
     progress: Html,
     /// Whether what is shown is the run of the present settings.
     is_settled: bool,
@@ -60,7 +61,7 @@ fn Page(PageProps { session, shown, progress, is_settled }: &PageProps) -> Html 
     let playhead = &stage.playhead;
     // Before that, nobody can know whether the service comes back.
     let judged_at = (shown.settings.trouble_end() + words::SOON).min(shown.settings.end);
-    let run = below::Run { session: session.clone(), settings: shown.settings, outcome: shown.outcome.clone() };
+    let run = below::StormRun { session: session.clone(), settings: shown.settings, outcome: shown.outcome.clone() };
     let visit = StormVisit { run, stage: stage.clone() };
     let parts = FilmParts {
         picture: shown.drawing.at(playhead.at, Some(playhead)),
@@ -74,10 +75,10 @@ fn Page(PageProps { session, shown, progress, is_settled }: &PageProps) -> Html 
 }
 
 /// A run that remembers what it is the run of.
-struct WithSettings(Settings, Run);
+struct WithSettings(Settings, ServiceJob);
 
 impl faultline_model::job::Job for WithSettings {
-    type Output = (Settings, Rc<Outcome>);
+    type Output = (Settings, Rc<ServiceOutcome>);
 
     fn advance(&mut self, units: u32) -> Option<Self::Output> {
         self.1.advance(units).map(|outcome| (self.0, Rc::new(outcome)))
@@ -89,23 +90,23 @@ impl faultline_model::job::Job for WithSettings {
 }
 
 /// A run, ready to be shown.
-pub struct Shown {
+pub struct DrawnStorm {
     settings: Settings,
-    outcome: Rc<Outcome>,
+    outcome: Rc<ServiceOutcome>,
     film: Rc<Film>,
     drawing: Drawing,
 }
 
 /// The same run, not an equal one.
-impl PartialEq for Shown {
-    fn eq(&self, other: &Shown) -> bool {
+impl PartialEq for DrawnStorm {
+    fn eq(&self, other: &DrawnStorm) -> bool {
         std::ptr::eq(self, other)
     }
 }
 
-impl Shown {
-    fn of((settings, outcome): &(Settings, Rc<Outcome>), room: Room) -> Shown {
-        Shown {
+impl DrawnStorm {
+    fn of((settings, outcome): &(Settings, Rc<ServiceOutcome>), room: Room) -> DrawnStorm {
+        DrawnStorm {
             settings: *settings,
             outcome: outcome.clone(),
             film: film(outcome, settings.end),

@@ -4,7 +4,9 @@ use faultline_model::maths::interval::Mean;
 use faultline_model::maths::service::Service;
 use faultline_model::maths::storm::{self, Closed};
 use faultline_model::requests::crowd::Rest;
-use faultline_model::requests::{Breaker, EventKind, Order, Outcome, Pause, Recovery, SLOT, Settings, Slot, Trouble};
+use faultline_model::requests::{
+    Breaker, EventKind, Order, Pause, Recovery, SLOT, ServiceOutcome, Settings, Slot, Trouble,
+};
 use faultline_model::tick::Tick;
 
 use super::cures::Tally;
@@ -245,7 +247,7 @@ fn recovered(recovery: Recovery) -> String {
 }
 
 /// What the run promised, broken promises first.
-pub fn verdicts(settings: &Settings, outcome: &Outcome) -> Vec<VerdictLine> {
+pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLine> {
     let (wasted, load) = (outcome.wasted_permille(), outcome.load_permille());
     let is_back = match outcome.recovery {
         Recovery::NeverDown => true,
@@ -292,7 +294,7 @@ pub fn verdicts(settings: &Settings, outcome: &Outcome) -> Vec<VerdictLine> {
 }
 
 /// Of a thousand calls, how many the breaker stopped while the service worked, at least in part.
-fn stopped_permille(settings: &Settings, outcome: &Outcome) -> u32 {
+fn stopped_permille(settings: &Settings, outcome: &ServiceOutcome) -> u32 {
     let is_down = |at: usize| {
         let at = Tick(at as u64 * SLOT.0);
         let is_troubled = at >= settings.trouble_at && at < settings.trouble_end();
@@ -304,7 +306,7 @@ fn stopped_permille(settings: &Settings, outcome: &Outcome) -> u32 {
 }
 
 /// The results of a run: a name, and what it came to.
-pub fn results(settings: &Settings, outcome: &Outcome) -> Vec<[String; 2]> {
+pub fn results(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[String; 2]> {
     let sum = |count| grouped(outcome.sum(count));
     let mut opened = outcome.events.iter().filter(|event| event.what == EventKind::Opened);
     let first = opened.next().map(|event| event.at);
@@ -345,7 +347,7 @@ pub fn closed(settings: &Settings) -> String {
 }
 
 /// The outcome as lines of text; what evidence is held against.
-pub fn report(settings: &Settings, outcome: &Outcome) -> String {
+pub fn report(settings: &Settings, outcome: &ServiceOutcome) -> String {
     let results = results(settings, outcome).into_iter().map(|[name, result]| format!("{name}: {result}"));
     let events = outcome.events.iter().map(|event| format!("{}: {}", time(event.at), event.what));
     // Authors write plain spaces.

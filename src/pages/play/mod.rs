@@ -38,20 +38,20 @@ std::fs::write(\"my.run\", recorded.to_text())?;";
 
 /// A run that is shown.
 #[derive(Clone)]
-struct Shown {
+struct OpenedRun {
     name: Rc<str>,
     run: Rc<Recorded>,
     film: Rc<Film>,
 }
 
-impl Shown {
-    fn of(name: &str, run: Recorded) -> Shown {
+impl OpenedRun {
+    fn of(name: &str, run: Recorded) -> OpenedRun {
         let run = Rc::new(run);
-        Shown { name: name.into(), film: Film::of(run.clone()), run }
+        OpenedRun { name: name.into(), film: Film::of(run.clone()), run }
     }
 
-    fn example() -> Shown {
-        Shown::of("an example", Recorded::from_text(EXAMPLE).unwrap_or_else(|_| Recorded::empty(3, 1)))
+    fn example() -> OpenedRun {
+        OpenedRun::of("an example", Recorded::from_text(EXAMPLE).unwrap_or_else(|_| Recorded::empty(3, 1)))
     }
 
     /// When the last client had an answer, or the run ended.
@@ -62,22 +62,22 @@ impl Shown {
 }
 
 /// Reads a file; what is wrong with it, as a sentence.
-async fn read(name: String, file: Blob) -> Result<Shown, String> {
+async fn read(name: String, file: Blob) -> Result<OpenedRun, String> {
     if file.size() > BYTES_MAX {
         return Err(format!("{name} is larger than 20 MB. Record a shorter run."));
     }
     let bytes = browser::piece_of(&file, 0, file.size() as usize).await;
     let bytes = bytes.ok_or_else(|| format!("The browser could not read {name}. Open it again."))?;
     let run = Recorded::from_text(&String::from_utf8_lossy(&bytes));
-    run.map(|run| Shown::of(&name, run)).map_err(|why| format!("{name} was not opened: {why}."))
+    run.map(|run| OpenedRun::of(&name, run)).map_err(|why| format!("{name} was not opened: {why}."))
 }
 
 /// Fetches what `faultline play` gives.
-async fn given(address: String) -> Result<Shown, String> {
+async fn given(address: String) -> Result<OpenedRun, String> {
     let text =
         text_at(&address).await.map_err(|why| format!("The run could not be fetched: {why}. Open its file here."))?;
     let run = Recorded::from_text(&text);
-    run.map(|run| Shown::of("your run", run)).map_err(|why| format!("Your run was not opened: {why}."))
+    run.map(|run| OpenedRun::of("your run", run)).map_err(|why| format!("Your run was not opened: {why}."))
 }
 
 /// The page.
@@ -89,7 +89,7 @@ pub fn PlayPage() -> Html {
         let is_given = fields.take_text(GIVEN_RUN[0]).is_some();
         (is_given, fields.finish(&GIVEN_RUN[..1]))
     });
-    let run = use_state(Shown::example);
+    let run = use_state(OpenedRun::example);
     let at = use_state(|| run.last_answer());
     let trouble = use_state(String::new);
     let on_rest = {
@@ -99,7 +99,7 @@ pub fn PlayPage() -> Html {
     let playhead = use_playhead(std::slice::from_ref(&run.film), *at, &on_rest);
     let take = {
         let (run, at, trouble) = (run.setter(), at.setter(), trouble.setter());
-        Callback::from(move |read: Result<Shown, String>| match read {
+        Callback::from(move |read: Result<OpenedRun, String>| match read {
             Ok(shown) => {
                 at.set(Tick::ZERO);
                 run.set(shown);

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::content::{Asked, Card, Kind};
 use crate::kit::later::use_drawn;
-use crate::labs::{self, Shown};
+use crate::labs::{self, PictureQuery};
 use crate::link;
 use crate::loading;
 use crate::ui::narrow::Room;
@@ -70,7 +70,7 @@ pub fn Scene(props: &SceneProps) -> Html {
         _ if shows == Shows::Question && until == Tick::ZERO && asked.before.is_empty() => {
             html! { <p class="waiting">{ "Guess first. Then look." }</p> }
         }
-        Some(draw) => draw(&Shown { query: link::from_readable(&query), room }),
+        Some(draw) => draw(&PictureQuery { query: link::from_readable(&query), room }),
         None => html! { <p class="waiting" role="status">{ "The picture is on its way …" }</p> },
     };
     let again = {

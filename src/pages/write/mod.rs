@@ -44,7 +44,7 @@ use self::editor::Editor;
 use self::homework::Homework;
 use self::kept::{Kept, standings};
 use self::servers::Servers;
-use self::stage::{Shown, Stage};
+use self::stage::{ProgramRun, Stage};
 use crate::browser;
 use crate::embed;
 use crate::link::Note;
@@ -75,7 +75,7 @@ enum Hunting {
 /// What the servers have answered.
 #[derive(Clone)]
 struct Answers {
-    shown: UseStateHandle<Shown>,
+    shown: UseStateHandle<ProgramRun>,
     /// Why the newest program does not run; the last good one is shown.
     fault: UseStateHandle<Option<Fault>>,
     /// Whether there is anybody to answer.
@@ -104,13 +104,13 @@ impl Opened {
 }
 
 /// What is shown before the first answer. A prerendered page has it already.
-fn first(draft: &Draft) -> Shown {
+fn first(draft: &Draft) -> ProgramRun {
     #[cfg(not(target_arch = "wasm32"))]
     if let Ok(servers) = draft.task.challenge.servers(&draft.program) {
-        return Shown::of(Transcript::of(&draft.task.challenge, &servers, &draft.scenario));
+        return ProgramRun::of(Transcript::of(&draft.task.challenge, &servers, &draft.scenario));
     }
     let _ = draft;
-    Shown::of(Transcript::empty())
+    ProgramRun::of(Transcript::empty())
 }
 
 /// The page.
@@ -328,7 +328,7 @@ fn use_run(draft: &UseStateHandle<Draft>, servers: &Rc<Servers>, answers: &Answe
                         at.set(transcript.last_answer());
                     }
                     answers.fault.set(None);
-                    answers.shown.set(Shown::of(*transcript));
+                    answers.shown.set(ProgramRun::of(*transcript));
                 }
                 Some(Answer::Fault(fault)) => answers.fault.set(Some(fault)),
                 _ => {}

@@ -37,22 +37,22 @@ const SLOW: Tick = Tick(10_000);
 
 /// A run that is shown.
 #[derive(Clone)]
-pub struct Shown {
+pub struct ProgramRun {
     pub transcript: Rc<Transcript>,
     pub film: Rc<Film>,
 }
 
-impl Shown {
-    pub fn of(transcript: Transcript) -> Shown {
+impl ProgramRun {
+    pub fn of(transcript: Transcript) -> ProgramRun {
         let transcript = Rc::new(transcript);
-        Shown { film: Film::of(transcript.clone()), transcript }
+        ProgramRun { film: Film::of(transcript.clone()), transcript }
     }
 }
 
 /// What the picture is made from.
 pub struct Stage<'a> {
     pub challenge: Challenge,
-    pub shown: &'a Shown,
+    pub shown: &'a ProgramRun,
     pub playhead: &'a Playhead,
     pub selection: &'a UseStateHandle<DeskState>,
     pub room: Room,
@@ -63,7 +63,7 @@ impl Stage<'_> {
     /// The picture with what moves it.
     pub fn view(&self) -> Html {
         let Stage { shown, playhead, room, .. } = self;
-        let Shown { transcript, film } = shown;
+        let ProgramRun { transcript, film } = shown;
         let held = |server: u8| transcript.kept(server, playhead.at).map(|kept| kept.card.clone()).unwrap_or_default();
         let holdings: Vec<Vec<String>> = (0..transcript.n_replicas()).map(held).collect();
         let picture = Cluster {

@@ -39,19 +39,19 @@ type Choice = (String, Action);
 
 /// The controls: what to act on, and what can be done to it at the playhead.
 pub fn actions(film: &Film, playhead: &Playhead, desk: &Desk, offers: &Offers, on_deed: &Callback<Action>) -> Html {
-    let told = film.told();
+    let recording = film.recording();
     let state = ClusterState::on(film, playhead.at);
     if let Some(cut) = desk.cut() {
-        return cut_editor(cut, (told.n_replicas(), told.n_clients()), desk, on_deed);
+        return cut_editor(cut, (recording.n_replicas(), recording.n_clients()), desk, on_deed);
     }
-    let action = Some(Command::Write(unwritten(told)));
+    let action = Some(Command::Write(unwritten(recording)));
     let filled =
         offers.asks.iter().map(|offer| Offer { action: offer.action.clone().or(action.clone()), ..offer.clone() });
     let offers = &Offers { asks: &filled.collect::<Vec<_>>(), ..*offers };
     let (choices, more) = match desk.selected() {
         None => (Vec::new(), hint(words::CHOOSE_HINT)),
         Some(Selected::Replica(replica)) => {
-            (replica_choices(replica, &state, (told.n_replicas(), told.n_clients()), offers), Html::default())
+            (replica_choices(replica, &state, (recording.n_replicas(), recording.n_clients()), offers), Html::default())
         }
         Some(Selected::Client(client)) => (asks(client, None, offers), Html::default()),
         Some(Selected::Link(from, to)) => (link_choices(from, to, &state), link_fields(film, from, to, desk)),
@@ -72,8 +72,8 @@ pub fn actions(film: &Film, playhead: &Playhead, desk: &Desk, offers: &Offers, o
 }
 
 /// The number after the greatest that was ever written in the run.
-fn unwritten(told: &dyn Recording) -> Value {
-    let numbers = told.operations().iter().filter_map(|operation| match operation.action {
+fn unwritten(recording: &dyn Recording) -> Value {
+    let numbers = recording.operations().iter().filter_map(|operation| match operation.action {
         Command::Write(Value::Number(number)) => Some(number),
         _ => None,
     });
@@ -91,15 +91,15 @@ fn deed_button((place, (name, deed)): (usize, Choice), on_deed: &Callback<Action
 
 /// The list of what can be acted on, the same as can be clicked in the picture.
 fn subject(film: &Film, at: Tick, desk: &Desk) -> Html {
-    let told = film.told();
+    let recording = film.recording();
     let of = |endpoint: Endpoint| (endpoint.to_string(), words::endpoint(endpoint));
     let mut options = vec![(String::new(), words::CHOOSE.to_owned())];
-    options.extend(endpoints(told.n_replicas(), told.n_clients()).map(of));
+    options.extend(endpoints(recording.n_replicas(), recording.n_clients()).map(of));
     let link = match desk.selected() {
         Some(Selected::Link(from, to)) => Selected::Link(from, to),
         _ => Selected::Link(Endpoint::Replica(0), Endpoint::Replica(1)),
     };
-    if told.n_replicas() > 1 {
+    if recording.n_replicas() > 1 {
         options.push((link.name(), words::A_LINK.to_owned()));
     }
     let message = match desk.selected() {
@@ -178,8 +178,8 @@ fn link_choices(from: Endpoint, to: Endpoint, state: &ClusterState) -> Vec<Choic
 }
 
 fn link_fields(film: &Film, from: Endpoint, to: Endpoint, desk: &Desk) -> Html {
-    let told = film.told();
-    let (n_replicas, n_clients) = (told.n_replicas(), told.n_clients());
+    let recording = film.recording();
+    let (n_replicas, n_clients) = (recording.n_replicas(), recording.n_clients());
     let ends = |other: Endpoint| {
         // Clients talk to replicas only.
         let is_fit = move |end: &Endpoint| {
@@ -222,7 +222,7 @@ const MESSAGES_MAX: usize = 60;
 fn message_field(film: &Film, message: MessageId, at: Tick, desk: &Desk) -> Html {
     let flying = film.in_flight(at);
     let mut options: Vec<(String, String)> = Vec::new();
-    if !flying.contains(&message) && (message.0 as usize) < film.told().journeys().len() {
+    if !flying.contains(&message) && (message.0 as usize) < film.recording().journeys().len() {
         options.push((message.to_string(), words::gone(film, message)));
     }
     let named = |message: &MessageId| (message.to_string(), words::flight(film, *message));
@@ -240,9 +240,9 @@ fn message_field(film: &Film, message: MessageId, at: Tick, desk: &Desk) -> Html
 
 /// What can be done whatever is chosen.
 fn everywhere(film: &Film, state: &ClusterState, desk: &Desk, on_deed: &Callback<Action>) -> Html {
-    let told = film.told();
+    let recording = film.recording();
     let draw = {
-        let (desk, cut) = (desk.clone(), Cut::proposed(told.n_replicas(), told.n_clients()));
+        let (desk, cut) = (desk.clone(), Cut::proposed(recording.n_replicas(), recording.n_clients()));
         Callback::from(move |_| desk.set_cut(Some(cut)))
     };
     let mut choices = Vec::new();

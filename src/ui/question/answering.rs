@@ -12,7 +12,7 @@ use crate::ui::answered::Answered;
 use crate::ui::keys::{Key, pressed};
 use crate::ui::numbered::Checked;
 use crate::ui::ordering::Arranged;
-use crate::ui::run_frame::Outcome;
+use crate::ui::run_frame::FrameOutcome;
 
 /// How far the student is with the card.
 #[derive(Debug, Clone, PartialEq)]
@@ -20,12 +20,12 @@ pub enum Stage {
     Thinking,
     /// A choice was predicted, by its index in the shown order, and the run is under way.
     Running(usize),
-    Shown(Shown),
+    Revealed(Revealed),
 }
 
 /// The answer is seen.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Shown {
+pub struct Revealed {
     pub given: Given,
     /// When the card would come again, by each rating: from the reviews before this one.
     pub intervals: [u32; 4],
@@ -41,7 +41,7 @@ pub enum Given {
     /// The index of the choice in the shown order.
     Chosen(usize),
     /// The same, and what the run came to.
-    Predicted(usize, Outcome),
+    Predicted(usize, FrameOutcome),
     Number(Checked),
     Order(Vec<usize>),
 }
@@ -72,10 +72,10 @@ impl Answering {
         match (&*self.stage, pressed(event)) {
             (Stage::Thinking, Some(Key::Digit(at))) if has_choices && at < self.order.len() => self.choose(at),
             (Stage::Thinking, Some(Key::Go)) if self.card.kind == Kind::Recall => self.reveal(),
-            (Stage::Shown(shown), Some(Key::Digit(at))) if at < Rating::ALL.len() && self.is_rated(shown) => {
+            (Stage::Revealed(shown), Some(Key::Digit(at))) if at < Rating::ALL.len() && self.is_rated(shown) => {
                 self.rate(Rating::ALL[at]);
             }
-            (Stage::Shown(Shown { review: Some(_), .. }), Some(Key::Go)) => self.on_next.emit(()),
+            (Stage::Revealed(Revealed { review: Some(_), .. }), Some(Key::Go)) => self.on_next.emit(()),
             _ => return,
         }
         event.prevent_default();
@@ -91,7 +91,7 @@ impl Answering {
         browser::focus(".prompt");
     }
 
-    pub fn settle(&self, predicted: usize, outcome: Outcome) {
+    pub fn settle(&self, predicted: usize, outcome: FrameOutcome) {
         let is_right = self.order[predicted] == outcome.choice;
         self.mark(Given::Predicted(predicted, outcome), is_right, How::Prediction);
     }
@@ -121,7 +121,7 @@ impl Answering {
         let rating = if is_right { Rating::Good } else { Rating::Again };
         let review = self.review(rating, how, belief.map(str::to_owned));
         self.tell(&given, rating, how);
-        self.keep(Shown { given, intervals: self.intervals(), review: Some(review) });
+        self.keep(Revealed { given, intervals: self.intervals(), review: Some(review) });
     }
 
     /// A wrong choice by its place on the page; none for the right one.
@@ -130,13 +130,13 @@ impl Answering {
     }
 
     pub fn reveal(&self) {
-        self.stage.set(Stage::Shown(Shown { given: Given::Recalled, intervals: self.intervals(), review: None }));
+        self.stage.set(Stage::Revealed(Revealed { given: Given::Recalled, intervals: self.intervals(), review: None }));
         browser::focus(".prompt");
     }
 
     /// How well the card was known, in the student's own words; a second thought replaces the first.
     pub fn rate(&self, rating: Rating) {
-        let Stage::Shown(shown) = &*self.stage else { return };
+        let Stage::Revealed(shown) = &*self.stage else { return };
         let mut review = self.review(rating, How::Recall, None);
         if let Some(known) = &shown.review {
             if known.rating == Some(rating) || !shown.allows(rating) {
@@ -148,17 +148,17 @@ impl Answering {
         if shown.given == Given::Recalled {
             self.tell(&shown.given, rating, How::Recall); // what the page has marked has been told of
         }
-        self.keep(Shown { review: Some(review), ..shown.clone() });
+        self.keep(Revealed { review: Some(review), ..shown.clone() });
     }
 
-    fn keep(&self, shown: Shown) {
+    fn keep(&self, shown: Revealed) {
         if let Some(review) = &shown.review {
             if !self.is_practice {
                 self.progress.record(review.clone());
             }
             self.on_review.emit(review.clone());
         }
-        self.stage.set(Stage::Shown(shown));
+        self.stage.set(Stage::Revealed(shown));
     }
 
     /// Tells the page around a frame.
@@ -189,7 +189,7 @@ impl Answering {
     }
 
     /// Whether the student says how well the card was known.
-    pub fn is_rated(&self, shown: &Shown) -> bool {
+    pub fn is_rated(&self, shown: &Revealed) -> bool {
         !self.is_practice && shown.allows(Rating::Good)
     }
 }
@@ -204,7 +204,7 @@ impl Given {
     }
 }
 
-impl Shown {
+impl Revealed {
     /// What the page has marked as right can have been hard or easy, but not unknown; what it has marked as wrong was
     /// not known.
     pub fn allows(&self, rating: Rating) -> bool {

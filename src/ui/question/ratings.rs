@@ -2,11 +2,11 @@
 
 use yew::prelude::*;
 
-use super::answering::Shown;
+use super::answering::Revealed;
 use crate::store::Rating;
 
 /// How well it was known: a button for each rating, with when the card would come again.
-pub fn ratings(shown: &Shown, on_rate: &Callback<Rating>) -> Html {
+pub fn ratings(shown: &Revealed, on_rate: &Callback<Rating>) -> Html {
     let given = shown.review.as_ref().and_then(|review| review.rating);
     let rating = |(at, rating): (usize, Rating)| {
         let on_rate = on_rate.clone();

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::answering::{Answering, Given, Shown, Stage};
+use super::answering::{Answering, Given, Revealed, Stage};
 use super::choice_text;
 use super::ratings::ratings;
 use crate::content::{Card, Kind, Note, note_on, plain};
@@ -13,13 +13,13 @@ use crate::ui::numbered::{number_field, number_result};
 use crate::ui::ordering::{arranged_result, to_arrange};
 use crate::ui::panel::nothing;
 use crate::ui::rich_text::rich_text;
-use crate::ui::run_frame::{Outcome, RunFrame};
+use crate::ui::run_frame::{FrameOutcome, RunFrame};
 
 impl Answering {
     /// What the card asks for, or what came of it.
     pub fn view(&self) -> Html {
         match (&self.card.kind, &*self.stage, &*self.asked) {
-            (Kind::Numeric(_), Stage::Shown(Shown { given: Given::Number(checked), .. }), Some(asked)) => {
+            (Kind::Numeric(_), Stage::Revealed(Revealed { given: Given::Number(checked), .. }), Some(asked)) => {
                 number_result(checked, self.card, asked)
             }
             (Kind::Numeric(numeric), _, Some(asked)) => {
@@ -32,7 +32,7 @@ impl Answering {
                 let on_check = Callback::from(move |()| answering.check_number(&asked, unit));
                 number_field(&self.typed, &self.fault, unit, on_type, &on_check)
             }
-            (Kind::Order(steps), Stage::Shown(Shown { given: Given::Order(order), .. }), _) => {
+            (Kind::Order(steps), Stage::Revealed(Revealed { given: Given::Order(order), .. }), _) => {
                 arranged_result(steps, order)
             }
             (Kind::Order(steps), ..) => {
@@ -51,11 +51,11 @@ impl Answering {
     /// The choices; of a prediction, what the run came to.
     fn offered(&self) -> Html {
         let chosen = match &*self.stage {
-            Stage::Shown(shown) => shown.given.choice(),
+            Stage::Revealed(shown) => shown.given.choice(),
             Stage::Thinking | Stage::Running(_) => None,
         };
         let outcome = match &*self.stage {
-            Stage::Shown(Shown { given: Given::Predicted(_, outcome), .. }) => Some(*outcome),
+            Stage::Revealed(Revealed { given: Given::Predicted(_, outcome), .. }) => Some(*outcome),
             _ => None,
         };
         let happened = outcome.map_or(0, |outcome| outcome.choice);
@@ -81,8 +81,8 @@ impl Answering {
         }
     }
 
-    fn said_of(&self, outcome: Outcome) -> Option<String> {
-        let Stage::Shown(Shown { given: Given::Predicted(predicted, _), .. }) = &*self.stage else { return None };
+    fn said_of(&self, outcome: FrameOutcome) -> Option<String> {
+        let Stage::Revealed(Revealed { given: Given::Predicted(predicted, _), .. }) = &*self.stage else { return None };
         let text = |at: usize| plain(choice_text(self.card, at));
         let happened = text(outcome.choice);
         let by = if outcome.is_seen { "The run shows" } else { "The lab did not come in time; such a run shows" };
@@ -96,7 +96,7 @@ impl Answering {
     pub fn run(&self) -> Html {
         let Kind::Predict(predict) = &self.card.kind else { return nothing() };
         let predicted = match &*self.stage {
-            Stage::Running(shown) | Stage::Shown(Shown { given: Given::Predicted(shown, _), .. }) => *shown,
+            Stage::Running(shown) | Stage::Revealed(Revealed { given: Given::Predicted(shown, _), .. }) => *shown,
             _ => return html! { <p class="run-place squared">{ "Choose first. Then the run plays here." }</p> },
         };
         let answering = self.clone();
@@ -106,7 +106,7 @@ impl Answering {
 
     /// Why, the run that proves it, and how well it was known.
     pub fn after(&self, on_rate: &Callback<Rating>) -> Html {
-        let Stage::Shown(shown) = &*self.stage else { return html! { <div hidden=true></div> } };
+        let Stage::Revealed(shown) = &*self.stage else { return html! { <div hidden=true></div> } };
         let card = self.card;
         let asked = (*self.asked).as_ref();
         let why = asked.map_or_else(|| card.why.clone(), |asked| asked.text(&card.why));
@@ -156,7 +156,7 @@ fn revealed(card: &Card, stage: &Stage, onclick: Callback<MouseEvent>) -> Html {
         Stage::Thinking | Stage::Running(_) => {
             html! { <p><button type="button" {onclick}>{ "Reveal the answer" }</button></p> }
         }
-        Stage::Shown(_) => html! { <div class="answer" role="status"><p>{ rich_text(&card.answer) }</p></div> },
+        Stage::Revealed(_) => html! { <div class="answer" role="status"><p>{ rich_text(&card.answer) }</p></div> },
     }
 }
 

@@ -23,7 +23,7 @@ mod tests;
 use crate::tick::Tick;
 
 pub use quiet::{N_MONTHS, QuietMonths};
-pub use run::{Counts, Outcome, Run, first_after};
+pub use run::{AlarmJob, AlarmOutcome, Counts, first_after};
 
 /// The objective is kept or missed over so long.
 pub const PERIOD: Tick = Tick(30 * Tick::DAY.0);
@@ -133,3 +133,11 @@ impl Settings {
         Some(if is_reached { Closed::After(after) } else { Closed::Never })
     }
 }
+
+/// The earlier name of [`AlarmOutcome`].
+#[deprecated(note = "now `AlarmOutcome`")]
+pub type Outcome = AlarmOutcome;
+
+/// The earlier name of [`AlarmJob`].
+#[deprecated(note = "now `AlarmJob`")]
+pub type Run = AlarmJob;

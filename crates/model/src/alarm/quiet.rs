@@ -1,6 +1,6 @@
 //! How often there are false alarms: months in which half as many requests fail as may.
 
-use super::{PERIOD, Part, RULES, Run, Settings};
+use super::{AlarmJob, PERIOD, Part, RULES, Settings};
 use crate::job::Job;
 use crate::tick::Tick;
 
@@ -14,7 +14,7 @@ const SLOT: Tick = RULES[0].short;
 pub struct QuietMonths {
     settings: Settings,
     n_calls: Vec<u32>,
-    run: Run,
+    run: AlarmJob,
 }
 
 impl QuietMonths {
@@ -22,7 +22,7 @@ impl QuietMonths {
     pub fn new(of: &Settings) -> QuietMonths {
         let curve = vec![Part { from: Tick::ZERO, failing_ppm: of.allowed_ppm / 2 }];
         let settings = Settings { curve, end: PERIOD, ..of.clone() };
-        QuietMonths { run: Run::in_slots(&settings, SLOT), n_calls: Vec::new(), settings }
+        QuietMonths { run: AlarmJob::in_slots(&settings, SLOT), n_calls: Vec::new(), settings }
     }
 }
 
@@ -37,7 +37,7 @@ impl Job for QuietMonths {
             return Some(std::mem::take(&mut self.n_calls));
         }
         self.settings.seed = self.settings.seed.wrapping_add(1);
-        self.run = Run::in_slots(&self.settings, SLOT);
+        self.run = AlarmJob::in_slots(&self.settings, SLOT);
         None
     }
 

@@ -19,7 +19,7 @@ pub struct Counts {
 
 /// What a run came to.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Outcome {
+pub struct AlarmOutcome {
     pub counts: Counts,
     /// For each of the [`RULES`], from when until when it rang.
     pub rings: [Vec<[Tick; 2]>; 3],
@@ -65,7 +65,7 @@ impl Counts {
     }
 }
 
-impl Outcome {
+impl AlarmOutcome {
     /// When somebody was called, and until when the alarm rang: rules that overlap are one call.
     pub fn calls(&self) -> Vec<[Tick; 2]> {
         let pages = RULES.iter().zip(&self.rings).filter(|(rule, _)| rule.is_page);
@@ -99,32 +99,32 @@ pub fn first_after(spans: &[[Tick; 2]], at: Tick) -> Option<Tick> {
 }
 
 /// A run in the making. A unit is a slot.
-pub struct Run {
+pub struct AlarmJob {
     settings: Settings,
     luck: Stream,
     n_slots: usize,
     /// The long and the short window of each rule, in slots.
     windows: [[usize; 2]; 3],
-    outcome: Outcome,
+    outcome: AlarmOutcome,
     /// The distributions that were used last: between two slots, the number of requests differs by one at most.
     known: [Option<((u32, u32), Binomial)>; 2],
 }
 
-impl Run {
-    pub fn new(settings: &Settings) -> Run {
-        Run::in_slots(settings, settings.slot())
+impl AlarmJob {
+    pub fn new(settings: &Settings) -> AlarmJob {
+        AlarmJob::in_slots(settings, settings.slot())
     }
 
     /// The same with the rules looked at less often. All their windows are whole slots.
-    pub(super) fn in_slots(settings: &Settings, slot: Tick) -> Run {
+    pub(super) fn in_slots(settings: &Settings, slot: Tick) -> AlarmJob {
         let n_slots = (settings.end.0 / slot.0) as usize;
         let mut failed = Vec::with_capacity(n_slots + 1);
         failed.push(0);
-        Run {
+        AlarmJob {
             luck: prng::stream(settings.seed, "alarm", ""),
             n_slots,
             windows: RULES.map(|rule| [rule.long, rule.short].map(|window| (window.0 / slot.0) as usize)),
-            outcome: Outcome {
+            outcome: AlarmOutcome {
                 counts: Counts { per_hour: settings.per_hour, slot, failed },
                 rings: Default::default(),
             },
@@ -176,18 +176,18 @@ impl Run {
     }
 }
 
-impl Job for Run {
-    type Output = Outcome;
+impl Job for AlarmJob {
+    type Output = AlarmOutcome;
 
-    fn advance(&mut self, units: u32) -> Option<Outcome> {
+    fn advance(&mut self, units: u32) -> Option<AlarmOutcome> {
         for _ in 0..units {
             let n_done = self.outcome.counts.failed.len() - 1;
             let slot = self.outcome.counts.slot;
             let now = Tick(n_done as u64 * slot.0);
             if n_done == self.n_slots {
-                let Outcome { counts, rings } = &mut self.outcome;
+                let AlarmOutcome { counts, rings } = &mut self.outcome;
                 let counts = Counts { failed: std::mem::take(&mut counts.failed), ..*counts };
-                return Some(Outcome { counts, rings: std::mem::take(rings) });
+                return Some(AlarmOutcome { counts, rings: std::mem::take(rings) });
             }
             let failed = self.outcome.counts.failed[n_done] + u64::from(self.fail(now));
             self.outcome.counts.failed.push(failed);

@@ -40,7 +40,7 @@ fn the_first_ring_comes_when_the_formula_says() {
         let settings = shop(failing_ppm, Tick(end_s * Tick::SECOND.0));
         let formula = Tick(after_ms * 1_000);
         assert_eq!(settings.closed(&RULES[rule]), Some(Closed::After(formula)), "{failing_ppm} ppm");
-        let outcome = job::run(Run::new(&settings));
+        let outcome = job::run(AlarmJob::new(&settings));
         let first = RULES.iter().zip(&outcome.rings).enumerate();
         let first = first.filter_map(|(at, (_, rings))| Some((first_after(rings, Tick(10 * MINUTE))?, at))).min();
         let (after, by) = first.expect("something rings");
@@ -58,7 +58,7 @@ fn the_short_window_ends_the_alarm_soon_after_the_errors() {
     settings.has_rule = [true, false, false];
     let repaired = Tick(20 * MINUTE);
     settings.curve.push(Part { from: repaired, failing_ppm: 0 });
-    let rings_on = |settings: &Settings| job::run(Run::new(settings)).calls()[0][1] - repaired;
+    let rings_on = |settings: &Settings| job::run(AlarmJob::new(settings)).calls()[0][1] - repaired;
     let with = rings_on(&settings);
     assert!((4 * MINUTE..=5 * MINUTE).contains(&with.0), "{with}");
     settings.has_short = false;
@@ -103,8 +103,8 @@ fn there_is_a_formula_only_where_the_share_of_errors_is_constant() {
 #[test]
 fn a_run_does_not_depend_on_how_it_is_cut() {
     let settings = shop(10_000, Tick::HOUR);
-    let whole = job::run(Run::new(&settings));
-    let mut run = Run::new(&settings);
+    let whole = job::run(AlarmJob::new(&settings));
+    let mut run = AlarmJob::new(&settings);
     let pieces = loop {
         if let Some(outcome) = run.advance(7) {
             break outcome;

@@ -73,7 +73,7 @@ pub struct Second {
 
 /// The run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Outcome {
+pub struct MorningOutcome {
     /// Readers a second.
     pub rate: u32,
     /// Hits of the warm cache, in millionths.
@@ -101,7 +101,7 @@ pub fn run_at(site: Site, rate: Option<u32>) -> Running {
         n_missed: 0,
         n_asked: 0,
         database: Database::new(site.capacity, if site.cures.asks_once { n_keys } else { 0 }),
-        outcome: Outcome { rate: 0, warm_ppm: 0, seconds: Vec::new() },
+        outcome: MorningOutcome { rate: 0, warm_ppm: 0, seconds: Vec::new() },
     }
 }
 
@@ -118,7 +118,7 @@ pub struct Running {
     /// Requests of the run so far.
     n_asked: u64,
     database: Database,
-    outcome: Outcome,
+    outcome: MorningOutcome,
 }
 
 impl Running {
@@ -179,9 +179,9 @@ impl Running {
 }
 
 impl Job for Running {
-    type Output = Outcome;
+    type Output = MorningOutcome;
 
-    fn advance(&mut self, units: u32) -> Option<Outcome> {
+    fn advance(&mut self, units: u32) -> Option<MorningOutcome> {
         for _ in 0..units.max(1) {
             if self.n_warmed < N_WARM_UP {
                 self.warm_up();
@@ -262,3 +262,7 @@ impl Database {
         [self.questions.len(), n_stale].map(|n| n as u32)
     }
 }
+
+/// The earlier name of [`MorningOutcome`].
+#[deprecated(note = "now `MorningOutcome`")]
+pub type Outcome = MorningOutcome;

@@ -3,7 +3,7 @@
 use proptest::prelude::*;
 
 use super::hits::count;
-use super::morning::{Cures, Outcome, Site, run};
+use super::morning::{Cures, MorningOutcome, Site, run};
 use super::requests::{Habit, Workload};
 use super::walk::walk;
 use super::{Rule, cache};
@@ -184,7 +184,7 @@ fn what_is_counted_lies_around_the_closed_forms() {
     }
 }
 
-fn morning(room: u32, cures: Cures, seed: u64) -> Outcome {
+fn morning(room: u32, cures: Cures, seed: u64) -> MorningOutcome {
     let workload = workload(Habit::Stay, seed);
     job::run(run(Site { workload, rule: Rule::Lru, room, capacity: 300, busy_percent: 80, cures }))
 }
@@ -207,8 +207,8 @@ fn an_emptied_cache_comes_back_or_does_not_as_in_an_independent_simulation() {
         (4_000, once, 87, 59, 13),
     ];
     for (room, cures, warm, expect, half) in table {
-        let runs: Vec<Outcome> = (0..6).map(|seed| morning(room, cures, seed)).collect();
-        let in_time = |run: &Outcome| {
+        let runs: Vec<MorningOutcome> = (0..6).map(|seed| morning(room, cures, seed)).collect();
+        let in_time = |run: &MorningOutcome| {
             let last = run.seconds.last().expect("it lasts for minutes");
             last.in_time * 1_000 / last.asked
         };

@@ -57,7 +57,7 @@ pub enum Reading {
 
 /// How that compares with what was sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Outcome {
+pub enum CheckOutcome {
     /// Nothing had changed, and the receiver says so.
     Unchanged,
     Repaired,
@@ -69,10 +69,10 @@ pub enum Outcome {
     Misrepaired,
 }
 
-impl Outcome {
+impl CheckOutcome {
     /// Whether the receiver trusts a message that nobody sent.
     pub fn is_fooled(self) -> bool {
-        matches!(self, Outcome::Unnoticed | Outcome::Misrepaired)
+        matches!(self, CheckOutcome::Unnoticed | CheckOutcome::Misrepaired)
     }
 }
 
@@ -111,17 +111,20 @@ impl Code {
 
     /// What comes of a message if these bits change, and the last so many characters never arrive. Also the message
     /// that the receiver then trusts, if it trusts any.
-    pub fn judge(self, message: u64, flips: Block, n_lost: u32) -> (Outcome, Option<u64>) {
+    pub fn judge(self, message: u64, flips: Block, n_lost: u32) -> (CheckOutcome, Option<u64>) {
         let received = Block { message: message ^ flips.message, check: self.check(message) ^ flips.check };
         match self.read(received, n_lost) {
-            Reading::Fine if received.message == message => (Outcome::Unchanged, Some(message)),
-            Reading::Fine => (Outcome::Unnoticed, Some(received.message)),
-            Reading::Wrong => (Outcome::Noticed, None),
-            Reading::Repaired(repaired) if repaired == message => (Outcome::Repaired, Some(message)),
-            Reading::Repaired(repaired) => (Outcome::Misrepaired, Some(repaired)),
+            Reading::Fine if received.message == message => (CheckOutcome::Unchanged, Some(message)),
+            Reading::Fine => (CheckOutcome::Unnoticed, Some(received.message)),
+            Reading::Wrong => (CheckOutcome::Noticed, None),
+            Reading::Repaired(repaired) if repaired == message => (CheckOutcome::Repaired, Some(message)),
+            Reading::Repaired(repaired) => (CheckOutcome::Misrepaired, Some(repaired)),
         }
     }
 }
+
+/// The earlier name of [`CheckOutcome`].
+pub use CheckOutcome as Outcome;
 
 #[cfg(test)]
 mod tests {
@@ -129,14 +132,14 @@ mod tests {
 
     const SENT: u64 = u64::from_be_bytes(*b"Pay $100");
 
-    fn outcomes(received: &[u8; 8]) -> [Outcome; 5] {
+    fn outcomes(received: &[u8; 8]) -> [CheckOutcome; 5] {
         let flips = Block { message: SENT ^ u64::from_be_bytes(*received), check: 0 };
         CODES.map(|code| code.judge(SENT, flips, 0).0)
     }
 
     #[test]
     fn each_code_is_fooled_by_something_that_a_better_one_notices() {
-        use Outcome::{Misrepaired, Noticed, Repaired, Unchanged, Unnoticed};
+        use CheckOutcome::{Misrepaired, Noticed, Repaired, Unchanged, Unnoticed};
         let table = [
             (b"Pay $100", [Unchanged; 5]),
             (b"Pay $900", [Noticed, Noticed, Noticed, Repaired, Repaired]),
@@ -153,7 +156,7 @@ mod tests {
     fn a_single_changed_bit_fools_nobody_wherever_it_is() {
         for code in CODES {
             let can_repair = matches!(code, Code::Hamming | Code::ReedSolomon);
-            let expected = if can_repair { Outcome::Repaired } else { Outcome::Noticed };
+            let expected = if can_repair { CheckOutcome::Repaired } else { CheckOutcome::Noticed };
             let in_message = (0..N_BITS).map(|bit| Block { message: 1 << bit, check: 0 });
             let in_check = (0..code.n_check()).map(|bit| Block { message: 0, check: 1 << bit });
             for flips in in_message.chain(in_check) {

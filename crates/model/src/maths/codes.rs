@@ -4,7 +4,7 @@
 //! only on a sum of 8 bits ([`counts`]). CRC-32 and Reed–Solomon are exact up to as many bits as they promise. Beyond
 //! that, random ways are tried.
 
-use crate::codes::{Block, Code, N_BITS, Outcome, crc, hamming};
+use crate::codes::{Block, CheckOutcome, Code, N_BITS, crc, hamming};
 use crate::maths::interval::Share;
 use crate::prng::stream;
 use rand_xoshiro::rand_core::Rng;
@@ -34,32 +34,32 @@ pub struct Parts {
 pub fn parts(code: Code, message: u64, n_flips: u32, n_lost: u32) -> Parts {
     let always = |outcome| exact(|other| if other == outcome { 1.0 } else { 0.0 });
     match code {
-        Code::ReedSolomon if 2 * n_flips + n_lost <= 4 => always(Outcome::Repaired),
-        Code::ReedSolomon if n_lost > 4 => always(Outcome::Noticed),
+        Code::ReedSolomon if 2 * n_flips + n_lost <= 4 => always(CheckOutcome::Repaired),
+        Code::ReedSolomon if n_lost > 4 => always(CheckOutcome::Noticed),
         Code::ReedSolomon => sampled(code, message, n_flips, n_lost),
-        _ if n_lost > 0 => always(Outcome::Noticed),
-        Code::Parity if n_flips % 2 == 1 => always(Outcome::Noticed),
-        Code::Parity => always(Outcome::Unnoticed),
+        _ if n_lost > 0 => always(CheckOutcome::Noticed),
+        Code::Parity if n_flips % 2 == 1 => always(CheckOutcome::Noticed),
+        Code::Parity => always(CheckOutcome::Unnoticed),
         Code::Sum => counted(&counts(sum_effects(message), n_flips, u8::wrapping_add), |sum| match sum {
-            0 => Outcome::Unnoticed,
-            _ => Outcome::Noticed,
+            0 => CheckOutcome::Unnoticed,
+            _ => CheckOutcome::Noticed,
         }),
         Code::Hamming => counted(&counts(hamming_effects(), n_flips, |a, b| a ^ b), |place| match place {
-            _ if n_flips == 1 => Outcome::Repaired,
-            0 if n_flips.is_multiple_of(2) => Outcome::Unnoticed,
-            place if n_flips % 2 == 1 && u32::from(place) <= hamming::PLACES => Outcome::Misrepaired,
-            _ => Outcome::Noticed,
+            _ if n_flips == 1 => CheckOutcome::Repaired,
+            0 if n_flips.is_multiple_of(2) => CheckOutcome::Unnoticed,
+            place if n_flips % 2 == 1 && u32::from(place) <= hamming::PLACES => CheckOutcome::Misrepaired,
+            _ => CheckOutcome::Noticed,
         }),
-        Code::Crc if n_flips < crc::DISTANCE => always(Outcome::Noticed),
+        Code::Crc if n_flips < crc::DISTANCE => always(CheckOutcome::Noticed),
         Code::Crc => sampled(code, message, n_flips, 0),
     }
 }
 
-fn exact(part: impl Fn(Outcome) -> f64) -> Parts {
+fn exact(part: impl Fn(CheckOutcome) -> f64) -> Parts {
     Parts {
-        repaired: Part::Exact(part(Outcome::Repaired)),
-        noticed: Part::Exact(part(Outcome::Noticed)),
-        fooled: Part::Exact(part(Outcome::Unnoticed) + part(Outcome::Misrepaired)),
+        repaired: Part::Exact(part(CheckOutcome::Repaired)),
+        noticed: Part::Exact(part(CheckOutcome::Noticed)),
+        fooled: Part::Exact(part(CheckOutcome::Unnoticed) + part(CheckOutcome::Misrepaired)),
     }
 }
 
@@ -93,7 +93,7 @@ fn counts(effects: impl Iterator<Item = u8>, n_flips: u32, add: fn(u8, u8) -> u8
     counts[n_flips as usize]
 }
 
-fn counted(counts: &[f64; 256], outcome: impl Fn(u8) -> Outcome) -> Parts {
+fn counted(counts: &[f64; 256], outcome: impl Fn(u8) -> CheckOutcome) -> Parts {
     let all: f64 = counts.iter().sum();
     exact(|wanted| {
         let ways = (0..=u8::MAX).zip(counts).filter(|(sum, _)| outcome(*sum) == wanted);
@@ -119,9 +119,9 @@ fn sampled(code: Code, message: u64, n_flips: u32, n_lost: u32) -> Parts {
     let [mut repaired, mut noticed, mut fooled] = [Share { hits: 0, trials: N_SAMPLED }; 3];
     for _ in 0..N_SAMPLED {
         let share = match code.judge(message, flips(), n_lost).0 {
-            Outcome::Unchanged | Outcome::Repaired => &mut repaired,
-            Outcome::Noticed => &mut noticed,
-            Outcome::Unnoticed | Outcome::Misrepaired => &mut fooled,
+            CheckOutcome::Unchanged | CheckOutcome::Repaired => &mut repaired,
+            CheckOutcome::Noticed => &mut noticed,
+            CheckOutcome::Unnoticed | CheckOutcome::Misrepaired => &mut fooled,
         };
         share.hits += 1;
     }
@@ -169,7 +169,7 @@ mod tests {
             ways(n_flips, 0, N_BITS + code.n_check(), Block::default(), &mut |flips| {
                 let outcome = code.judge(SENT, flips, 0).0;
                 n += 1;
-                repaired += u32::from(outcome == Outcome::Repaired);
+                repaired += u32::from(outcome == CheckOutcome::Repaired);
                 fooled += u32::from(outcome.is_fooled());
             });
             let parts = parts(code, SENT, n_flips, 0);

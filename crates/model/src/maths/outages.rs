@@ -106,7 +106,7 @@ pub fn simulate(diagram: &Diagram, settings: &Settings) -> Result<Simulation, Si
     let n_years = years(&processes, settings)?;
     let mut sources: Vec<Source> = processes.all.iter().map(|process| Source::new(process, settings)).collect();
     let wiring = Wiring::new(&structure, &processes);
-    let mut run = Run::default();
+    let mut run = OutageRun::default();
     let mut year = Year::default();
     for i in 0..n_years {
         year.draw(&mut sources);
@@ -426,7 +426,7 @@ fn is_followed(events: &[Event], i: usize) -> bool {
 
 /// What gathers up over the years.
 #[derive(Default)]
-struct Run {
+struct OutageRun {
     downtimes: Vec<Tick>,
     n_outages: u64,
     n_outages_begun: u64,
@@ -435,7 +435,7 @@ struct Run {
     hash: Fnv1a,
 }
 
-impl Run {
+impl OutageRun {
     /// Plays one year's events.
     fn play(&mut self, wiring: &Wiring, year: &Year) {
         let mut counters = wiring.nodes.clone();

@@ -18,7 +18,7 @@ use std::fmt;
 
 use super::interval::Mean;
 use super::work::variation;
-use crate::queueing::{Outcome, Paced, Rule, Setup, Work};
+use crate::queueing::{Paced, QueueOutcome, Rule, Setup, Work};
 use crate::tick::Tick;
 
 /// The mean response in services where each request looks at `choices` of very many queues and takes the shortest, and
@@ -228,7 +228,7 @@ impl Closed {
 
 /// The mean response time of a run in microseconds, with the interval of its batches: requests behind each other wait
 /// together, so each of them alone says less than an independent one.
-pub fn mean_response(outcome: &Outcome) -> Option<Mean> {
+pub fn mean_response(outcome: &QueueOutcome) -> Option<Mean> {
     let mean = |batch: &crate::queueing::Batch| batch.total.0 as f64 / f64::from(batch.n.max(1));
     Mean::of(outcome.batches.iter().map(mean))
 }

@@ -105,7 +105,7 @@ mod tests {
     use crate::maths::interval::{Mean, wilson};
     use crate::requests::breaker::{State, Switch};
     use crate::requests::crowd::{Effort, Rest, update};
-    use crate::requests::{Breaker, EventKind, Recovery, Run};
+    use crate::requests::{Breaker, EventKind, Recovery, ServiceJob};
 
     const N_RUNS: u64 = 20;
     /// Long enough for all that come back at all.
@@ -113,7 +113,7 @@ mod tests {
 
     /// How long after the outage each of so many runs was back, in seconds; those that were not are left out.
     fn back_after(settings: &Settings, n_runs: u64) -> Vec<f64> {
-        let runs = (0..n_runs).map(|seed| job::run(Run::new(&Settings { seed, ..*settings })).recovery);
+        let runs = (0..n_runs).map(|seed| job::run(ServiceJob::new(&Settings { seed, ..*settings })).recovery);
         runs.filter_map(|recovery| match recovery {
             Recovery::After(after) => Some(after.0 as f64 / 1e6),
             Recovery::NeverDown => Some(0.0),
@@ -188,7 +188,7 @@ mod tests {
             let mean = Mean::of(after.into_iter()).expect("several runs");
             assert!((mean.value - theirs).abs() < mean.half + 1.0, "{theirs} s: {mean:?}");
         }
-        let polly = job::run(Run::new(&Settings { breaker: Some(Breaker::Polly), ..LONG }));
+        let polly = job::run(ServiceJob::new(&Settings { breaker: Some(Breaker::Polly), ..LONG }));
         let opened = polly.events.iter().find(|event| event.what == EventKind::Opened).expect("it opens");
         assert!((22_300_000..22_900_000).contains(&opened.at.0), "{opened:?}");
     }

@@ -129,7 +129,7 @@ impl Count {
 
 /// How it went.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Outcome {
+pub struct RoutingOutcome {
     pub seconds: Vec<Count>,
     pub total: Count,
     /// Requests by hops: none took 0, and the last are those that took so many or more.
@@ -139,7 +139,7 @@ pub struct Outcome {
     pub n_table_reads: u32,
 }
 
-impl Outcome {
+impl RoutingOutcome {
     /// What became of the requests from one second up to another.
     pub fn between(&self, from_s: u32, to_s: u32) -> Count {
         let mut sum = Count::default();
@@ -160,7 +160,7 @@ impl Outcome {
 }
 
 /// Runs it.
-pub fn run(settings: &Routing) -> Outcome {
+pub fn run(settings: &Routing) -> RoutingOutcome {
     let mut world = World::new(settings);
     let requests = u32::from(settings.requests_per_s);
     let mut seconds = Vec::with_capacity(DURATION_S as usize);
@@ -175,7 +175,7 @@ pub fn run(settings: &Routing) -> Outcome {
     let mut total = Count::default();
     seconds.iter().for_each(|count| total.add(*count));
     let n_table_reads = world.n_table_reads();
-    Outcome { seconds, total, by_hops: world.by_hops, n_moves: world.moves.len() as u32, n_table_reads }
+    RoutingOutcome { seconds, total, by_hops: world.by_hops, n_moves: world.moves.len() as u32, n_table_reads }
 }
 
 /// A shard got another owner.
@@ -339,6 +339,10 @@ impl<'a> World<'a> {
         regular + self.n_reads_after_errors
     }
 }
+
+/// The earlier name of [`RoutingOutcome`].
+#[deprecated(note = "now `RoutingOutcome`")]
+pub type Outcome = RoutingOutcome;
 
 #[cfg(test)]
 mod tests;

@@ -196,13 +196,13 @@ impl Moment {
 
 /// How it went.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Outcome {
+pub struct PlatformOutcome {
     /// By second.
     pub moments: Vec<Moment>,
     pub events: Vec<Event>,
 }
 
-impl Outcome {
+impl PlatformOutcome {
     /// For how long all requests would have had to fail to do as much harm, in milliseconds.
     pub fn felt_ms(&self) -> u32 {
         let us = |moment: &Moment| u64::from(moment.failed) * 1_000_000 / u64::from(moment.asked.max(1));
@@ -250,6 +250,10 @@ impl Outcome {
         short_name(hash.mixed())
     }
 }
+
+/// The earlier name of [`PlatformOutcome`].
+#[deprecated(note = "now `PlatformOutcome`")]
+pub type Outcome = PlatformOutcome;
 
 #[cfg(test)]
 mod tests;

@@ -2,8 +2,8 @@
 
 use super::closed::{unnoticed_s, update_room};
 use super::{
-    DEADLINE_S, Event, EventKind, Moment, Outcome, PODS_MAX, PROCESSOR, PodMoment, SCALE_S, Settings, Stage, TROUBLE_S,
-    Trouble, Version,
+    DEADLINE_S, Event, EventKind, Moment, PODS_MAX, PROCESSOR, PlatformOutcome, PodMoment, SCALE_S, Settings, Stage,
+    TROUBLE_S, Trouble, Version,
 };
 
 /// The first and the longest pause before a container starts again, in seconds.
@@ -11,7 +11,7 @@ const PAUSE_S: u32 = 10;
 const PAUSE_MAX_S: u32 = 300;
 
 /// Runs it.
-pub fn run(settings: &Settings) -> Outcome {
+pub fn run(settings: &Settings) -> PlatformOutcome {
     let mut platform = Platform::new(settings);
     for second in 0..settings.end_s.into() {
         platform.second = second;
@@ -23,7 +23,7 @@ pub fn run(settings: &Settings) -> Outcome {
         platform.scale();
         platform.deploy();
     }
-    Outcome { moments: platform.moments, events: platform.events }
+    PlatformOutcome { moments: platform.moments, events: platform.events }
 }
 
 struct Platform<'a> {

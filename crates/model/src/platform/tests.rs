@@ -20,7 +20,7 @@ fn check(settings: &Settings, expect: Expect) {
 }
 
 /// When something happened first, in seconds after the trouble.
-fn first(outcome: &Outcome, is_it: fn(&EventKind) -> bool) -> Option<u32> {
+fn first(outcome: &PlatformOutcome, is_it: fn(&EventKind) -> bool) -> Option<u32> {
     outcome.events.iter().find(|event| is_it(&event.what)).map(|event| event.at_s - TROUBLE_S)
 }
 

@@ -123,7 +123,7 @@ pub struct Batch {
 
 /// How a run went.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Outcome {
+pub struct QueueOutcome {
     /// The response times of all that were counted, without errors.
     pub times: Times,
     /// The same requests in the order of their arrival.
@@ -237,7 +237,7 @@ impl Paced {
     }
 }
 
-impl Outcome {
+impl QueueOutcome {
     /// How many requests were counted.
     pub fn n_counted(&self) -> u32 {
         self.batches.iter().map(|batch| batch.n).sum()
@@ -255,9 +255,13 @@ fn any_below(n: u16, stream: &mut Stream) -> u16 {
 }
 
 /// All of a run at once.
-pub fn run(setup: &Setup) -> Outcome {
+pub fn run(setup: &Setup) -> QueueOutcome {
     crate::job::run(Simulation::new(setup))
 }
+
+/// The earlier name of [`QueueOutcome`].
+#[deprecated(note = "now `QueueOutcome`")]
+pub type Outcome = QueueOutcome;
 
 #[cfg(test)]
 mod tests;

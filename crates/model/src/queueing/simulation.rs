@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-use super::{Batch, N_BATCHES, N_MOMENTS, Outcome, Paced, Request, Rule, Setup, WINDOW_SERVICES, any_below};
+use super::{Batch, N_BATCHES, N_MOMENTS, Paced, QueueOutcome, Request, Rule, Setup, WINDOW_SERVICES, any_below};
 use crate::job::Job;
 use crate::maths::work::{drawn, exponential};
 use crate::prng::{Fnv1a, Stream, stream};
@@ -50,7 +50,7 @@ pub struct Simulation {
     n_begun: u32,
     n_warm: u32,
     hash: Fnv1a,
-    outcome: Outcome,
+    outcome: QueueOutcome,
 }
 
 impl Simulation {
@@ -80,10 +80,10 @@ impl Simulation {
             n_begun: 0,
             n_warm: setup.n_requests / 10,
             hash: Fnv1a::default(),
-            outcome: Outcome {
+            outcome: QueueOutcome {
                 batches: vec![Batch::default(); N_BATCHES],
                 served: vec![0; setup.n_queues.into()],
-                ..Outcome::default()
+                ..QueueOutcome::default()
             },
         }
     }
@@ -192,9 +192,9 @@ impl Simulation {
 }
 
 impl Job for Simulation {
-    type Output = Outcome;
+    type Output = QueueOutcome;
 
-    fn advance(&mut self, units: u32) -> Option<Outcome> {
+    fn advance(&mut self, units: u32) -> Option<QueueOutcome> {
         let left = self.setup.n_requests - self.n_begun;
         (0..units.clamp(1, left.max(1))).for_each(|_| self.next());
         (self.n_begun >= self.setup.n_requests).then(|| {

@@ -24,8 +24,8 @@ mod run;
 use crate::tick::Tick;
 
 pub use breaker::Breaker;
-pub use outcome::{Event, EventKind, Outcome, Recovery, SLOTS_IN_SECOND, Slot};
-pub use run::Run;
+pub use outcome::{Event, EventKind, Recovery, SLOTS_IN_SECOND, ServiceOutcome, Slot};
+pub use run::ServiceJob;
 
 /// A retry budget saves up what so many first tries earn.
 pub const SAVED_FOR: u32 = 1_000;
@@ -128,6 +128,14 @@ impl Settings {
         self.trouble_at + self.trouble_for
     }
 }
+
+/// The earlier name of [`ServiceOutcome`].
+#[deprecated(note = "now `ServiceOutcome`")]
+pub type Outcome = ServiceOutcome;
+
+/// The earlier name of [`ServiceJob`].
+#[deprecated(note = "now `ServiceJob`")]
+pub type Run = ServiceJob;
 
 #[cfg(test)]
 mod tests;

@@ -73,17 +73,17 @@ pub enum Recovery {
 
 /// How it went.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Outcome {
+pub struct ServiceOutcome {
     /// One for each [`SLOT`] of the run.
     pub slots: Vec<Slot>,
     pub events: Vec<Event>,
     pub recovery: Recovery,
 }
 
-impl Outcome {
-    pub(super) fn new(settings: &Settings) -> Outcome {
+impl ServiceOutcome {
+    pub(super) fn new(settings: &Settings) -> ServiceOutcome {
         let n_slots = settings.end.0.div_ceil(SLOT.0).max(1) as usize;
-        Outcome { slots: vec![Slot::default(); n_slots], events: Vec::new(), recovery: Recovery::NeverDown }
+        ServiceOutcome { slots: vec![Slot::default(); n_slots], events: Vec::new(), recovery: Recovery::NeverDown }
     }
 
     /// Finds out what came of the counts; the events of callers and the breaker are there already.
@@ -91,7 +91,7 @@ impl Outcome {
         // Who sent the last try after this may still get an answer.
         let known_s = settings.end.0.saturating_sub(settings.timeout.0) / Tick::SECOND.0;
         let seconds = self.slots.chunks(SLOTS_IN_SECOND).take(known_s as usize);
-        let is_bad: Vec<bool> = seconds.map(Outcome::is_bad).collect();
+        let is_bad: Vec<bool> = seconds.map(ServiceOutcome::is_bad).collect();
         let last = is_bad.windows(OUTAGE_S).rposition(|seconds| seconds.iter().all(|is_bad| *is_bad));
         let down_until = last.map(|last| last + OUTAGE_S);
         self.recovery = match down_until {

@@ -6,7 +6,7 @@ use std::collections::{BinaryHeap, VecDeque};
 use rand_xoshiro::rand_core::Rng;
 
 use super::breaker::{State, Switch};
-use super::{Event, EventKind, Order, Outcome, PAUSE, Pause, SAVED_FOR, SLOT, Settings, Slot, Trouble};
+use super::{Event, EventKind, Order, PAUSE, Pause, SAVED_FOR, SLOT, ServiceOutcome, Settings, Slot, Trouble};
 use crate::job::Job;
 use crate::maths::latency::{Latency, Leg};
 use crate::prng::{Stream, stream};
@@ -41,7 +41,7 @@ struct Work {
 }
 
 /// A run that is being worked out.
-pub struct Run {
+pub struct ServiceJob {
     settings: Settings,
     now: Tick,
     ask_at: Tick,
@@ -66,15 +66,15 @@ pub struct Run {
     luck: Stream,
     /// Whether anybody has given up for good.
     has_lost: bool,
-    outcome: Outcome,
+    outcome: ServiceOutcome,
 }
 
-impl Run {
-    pub fn new(settings: &Settings) -> Run {
+impl ServiceJob {
+    pub fn new(settings: &Settings) -> ServiceJob {
         let mean = |per_s: u32| Tick(Tick::SECOND.0 / u64::from(per_s));
         let spread = |is_random, mean| if is_random { Latency::Exponential { mean } } else { Latency::Constant(mean) };
         let work = Tick(mean(settings.capacity_per_s).0 * u64::from(settings.n_servers));
-        let mut run = Run {
+        let mut run = ServiceJob {
             settings: *settings,
             now: Tick::ZERO,
             ask_at: Tick::ZERO,
@@ -91,7 +91,7 @@ impl Run {
             work: (spread(settings.is_work_random, work), stream(settings.seed, "work", "")),
             luck: stream(settings.seed, "luck", ""),
             has_lost: false,
-            outcome: Outcome::new(settings),
+            outcome: ServiceOutcome::new(settings),
         };
         run.ask_at = run.next_ask();
         run
@@ -315,14 +315,14 @@ impl Run {
     }
 }
 
-impl Job for Run {
-    type Output = Outcome;
+impl Job for ServiceJob {
+    type Output = ServiceOutcome;
 
-    fn advance(&mut self, units: u32) -> Option<Outcome> {
+    fn advance(&mut self, units: u32) -> Option<ServiceOutcome> {
         for _ in 0..units.max(1) {
             if !self.step() {
                 self.outcome.judge(&self.settings);
-                return Some(std::mem::replace(&mut self.outcome, Outcome::new(&Settings::DEFAULT)));
+                return Some(std::mem::replace(&mut self.outcome, ServiceOutcome::new(&Settings::DEFAULT)));
             }
         }
         None

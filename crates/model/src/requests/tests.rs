@@ -26,7 +26,7 @@ fn samples() -> Vec<Settings> {
 #[test]
 fn everybody_who_asked_has_an_answer_or_failed_or_waits() {
     for settings in samples() {
-        let outcome = job::run(Run::new(&settings));
+        let outcome = job::run(ServiceJob::new(&settings));
         let (asked, sent) = (outcome.sum(|slot| slot.n_asked), outcome.sum(|slot| slot.n_sent));
         let (answered, failed) = (outcome.sum(|slot| slot.n_answered), outcome.sum(|slot| slot.n_failed));
         let waiting = asked - answered - failed;
@@ -42,8 +42,8 @@ fn everybody_who_asked_has_an_answer_or_failed_or_waits() {
 #[test]
 fn a_run_in_pieces_is_the_same_run() {
     for settings in samples() {
-        let whole = job::run(Run::new(&settings));
-        let mut run = Run::new(&settings);
+        let whole = job::run(ServiceJob::new(&settings));
+        let mut run = ServiceJob::new(&settings);
         let mut in_pieces = None;
         while in_pieces.is_none() {
             in_pieces = run.advance(997);
@@ -55,14 +55,14 @@ fn a_run_in_pieces_is_the_same_run() {
 #[test]
 fn a_queue_is_never_longer_than_its_limit() {
     let settings = Settings { queue_max: Some(100), ..Settings::DEFAULT };
-    let outcome = job::run(Run::new(&settings));
+    let outcome = job::run(ServiceJob::new(&settings));
     assert_eq!(outcome.slots.iter().map(|slot| slot.n_waiting).max(), Some(100));
     assert!(outcome.sum(|slot| slot.n_refused) > 1_000);
 }
 
 #[test]
 fn a_run_tells_what_happened_in_order() {
-    let outcome = job::run(Run::new(&Settings { breaker: Some(Breaker::Polly), ..Settings::DEFAULT }));
+    let outcome = job::run(ServiceJob::new(&Settings { breaker: Some(Breaker::Polly), ..Settings::DEFAULT }));
     let told: Vec<String> = outcome.events.iter().map(|event| event.what.to_string()).collect();
     assert_eq!(told.first().map(String::as_str), Some("the service stops"));
     assert_eq!(told.last().map(String::as_str), Some("people get answers again"), "{told:#?}");

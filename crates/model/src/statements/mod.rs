@@ -71,7 +71,7 @@ pub struct Setting {
 
 /// What a script comes to.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Outcome {
+pub struct ReplayOutcome {
     pub leader: Table,
     /// In the order in which the followers read it.
     pub log: Vec<LogLine>,
@@ -93,7 +93,7 @@ impl Setting {
 }
 
 /// Runs the script on the leader, and its log on each follower.
-pub fn run(script: &Script, setting: &Setting) -> Outcome {
+pub fn run(script: &Script, setting: &Setting) -> ReplayOutcome {
     let execution = leader::execute(script, setting.seed);
     let is_unreadable = setting.kind == LogKind::WriteAhead && setting.follower_version != STORAGE_VERSION;
     let (mut followers, mut differences) = (Vec::new(), Vec::new());
@@ -103,5 +103,9 @@ pub fn run(script: &Script, setting: &Setting) -> Outcome {
         followers.push(table);
     }
     let log = log::write(&execution.committed, setting.kind);
-    Outcome { leader: execution.table, log, followers, differences, remarks: execution.remarks, is_unreadable }
+    ReplayOutcome { leader: execution.table, log, followers, differences, remarks: execution.remarks, is_unreadable }
 }
+
+/// The earlier name of [`ReplayOutcome`].
+#[deprecated(note = "now `ReplayOutcome`")]
+pub type Outcome = ReplayOutcome;

@@ -1,6 +1,6 @@
 //! Every node over time as a lane of marks: pure geometry.
 
-use faultline_model::placement::overload::{DURATION_S, LATE_MS, Moment, Outcome, TROUBLE_S};
+use faultline_model::placement::overload::{DURATION_S, LATE_MS, Moment, OverloadOutcome, TROUBLE_S};
 
 /// How many seconds are one mark, of which the worst counts.
 const BIN_S: u32 = 10;
@@ -81,7 +81,7 @@ pub fn foot(node: usize) -> u32 {
 }
 
 /// The lanes of a run.
-pub fn lanes(outcome: &Outcome, is_narrow: bool) -> Lanes {
+pub fn lanes(outcome: &OverloadOutcome, is_narrow: bool) -> Lanes {
     let width = if is_narrow { NARROW } else { WIDE };
     let n_nodes = outcome.moments.last().map_or(0, Vec::len);
     let ticks = (0..=DURATION_S / 600).map(|tick| (x(tick * 600, width), (tick * 10).to_string()));
@@ -94,7 +94,7 @@ pub fn lanes(outcome: &Outcome, is_narrow: bool) -> Lanes {
     }
 }
 
-fn lane(outcome: &Outcome, node: usize, width: u32) -> Vec<Mark> {
+fn lane(outcome: &OverloadOutcome, node: usize, width: u32) -> Vec<Mark> {
     let mut marks: Vec<Mark> = Vec::new();
     for (bin, seconds) in outcome.moments.chunks(BIN_S as usize).enumerate() {
         let states = seconds.iter().filter_map(|moments| moments.get(node).map(State::of));

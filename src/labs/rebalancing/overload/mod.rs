@@ -2,7 +2,7 @@
 
 mod lanes;
 
-use faultline_model::placement::overload::{self, DURATION_S, Decider, Event, Outcome, Overload};
+use faultline_model::placement::overload::{self, DURATION_S, Decider, Event, Overload, OverloadOutcome};
 use faultline_model::placement::ring::letters;
 use yew::prelude::*;
 
@@ -22,7 +22,7 @@ const POINT_S: usize = 20;
 
 /// Both runs of the same settings: the cluster decides, the human decides.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Both(pub [Outcome; 2]);
+pub struct Both(pub [OverloadOutcome; 2]);
 
 impl Both {
     /// Runs both.
@@ -36,7 +36,7 @@ pub const DECIDERS: [Decider; 2] = [Decider::Cluster, Decider::Human];
 
 /// The panel.
 pub fn overloaded(session: &Session<RebalancingConfig>, both: &Both, is_narrow: bool) -> Html {
-    let drawn = |(decider, outcome): (&Decider, &Outcome)| side(*decider, outcome, is_narrow);
+    let drawn = |(decider, outcome): (&Decider, &OverloadOutcome)| side(*decider, outcome, is_narrow);
     panel(
         "overload whole",
         words::TITLE,
@@ -72,7 +72,7 @@ fn settings(session: &Session<RebalancingConfig>) -> Html {
 
 /// What both came to.
 fn sums(both: &Both) -> Html {
-    let side = |(decider, outcome): (&Decider, &Outcome)| row(words::decider(*decider), words::sums(outcome));
+    let side = |(decider, outcome): (&Decider, &OverloadOutcome)| row(words::decider(*decider), words::sums(outcome));
     let rows = DECIDERS.iter().zip(&both.0).map(side).collect();
     table(words::SUMS, &head(&words::SUMS_HEAD), rows)
 }
@@ -104,7 +104,7 @@ fn failing(both: &Both, is_narrow: bool) -> Html {
 }
 
 /// Every node over time, and what happened, for one of the two.
-fn side(decider: Decider, outcome: &Outcome, is_narrow: bool) -> Html {
+fn side(decider: Decider, outcome: &OverloadOutcome, is_narrow: bool) -> Html {
     let drawn = lanes::lanes(outcome, is_narrow);
     let n_more = outcome.events.len().saturating_sub(EVENTS_MAX);
     let event = |(at, event): (usize, &Event)| html! { <li key={at}>{ event.to_string() }</li> };

@@ -4,7 +4,7 @@
 use std::hint::black_box;
 
 use faultline_model::job;
-use faultline_model::requests::{Run, Settings};
+use faultline_model::requests::{ServiceJob, Settings};
 use faultline_model::tick::Tick;
 
 const END_S: u64 = 136;
@@ -14,14 +14,14 @@ fn main() {
     #[cfg(not(target_arch = "wasm32"))]
     {
         let waiting = (0..15).map(|seed| {
-            let outcome = job::run(Run::new(&Settings { seed, ..settings }));
+            let outcome = job::run(ServiceJob::new(&Settings { seed, ..settings }));
             outcome.sum(|slot| slot.n_waiting) as f64 / outcome.slots.len() as f64
         });
         let mean = faultline_model::maths::interval::Mean::of(waiting).expect("there are several runs");
         println!("seconds {END_S}\nmean {}\nhalf {}", mean.value, mean.half);
     }
     model_bench::measure(|| {
-        let outcome = job::run(Run::new(black_box(&settings)));
+        let outcome = job::run(ServiceJob::new(black_box(&settings)));
         black_box(outcome).sum(|slot| slot.n_sent) as usize
     });
 }

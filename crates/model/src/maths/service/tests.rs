@@ -15,7 +15,7 @@ use crate::maths::queueing::mean_response;
 use crate::maths::storm::{self, Closed};
 use crate::prng::stream;
 use crate::queueing::{self, Paced, Setup, Simulation, Work};
-use crate::requests::Run;
+use crate::requests::ServiceJob;
 
 const EXAMPLE: Service = Service {
     load: 300,
@@ -60,7 +60,7 @@ fn response_times_are_those_of_a_simulated_queue() {
 
 #[test]
 fn without_a_limit_to_retries_the_example_stays_down_and_the_cure_brings_it_back() {
-    let after = |is_cured| down_for(job::run(Run::new(&EXAMPLE.outage(is_cured))).recovery);
+    let after = |is_cured| down_for(job::run(ServiceJob::new(&EXAMPLE.outage(is_cured))).recovery);
     assert_eq!(after(false), None);
     assert!(after(true).is_some_and(|time| time <= Tick(3_000_000)), "{:?}", after(true));
 }
@@ -129,7 +129,7 @@ fn a_hundred_services_come_back_after_an_outage_as_the_formula_says() {
         if (0.9..1.2).contains(&room) || (0.7..1.4).contains(&outage) || is_full {
             continue;
         }
-        let found = down_for(job::run(Run::new(&run)).recovery);
+        let found = down_for(job::run(ServiceJob::new(&run)).recovery);
         let is_said = match storm::closed(&run) {
             Some(Closed::Never) => found.is_none(),
             Some(Closed::Harmless) => found.is_some_and(|after| after <= Tick(3_000_000)),
@@ -161,7 +161,7 @@ fn a_hundred_alarms_ring_at_the_number_of_failures_that_is_said() {
             end: Tick(2 * Tick::HOUR.0),
             seed: 1,
         };
-        let outcome = job::run(alarm::Run::new(&settings));
+        let outcome = job::run(alarm::AlarmJob::new(&settings));
         let [rings, _] = outcome.rings[0].first().expect("it rings");
         let [failed, _] = outcome.counts.within(*rings, Tick::HOUR);
         assert!(failed.abs_diff(service.alarm()) <= 1 + service.alarm() / 100, "{service:?}: {failed} failed");

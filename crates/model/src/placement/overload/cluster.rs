@@ -3,7 +3,7 @@
 use rand_xoshiro::rand_core::Rng;
 
 use super::{
-    BANDWIDTH_MB, CAPACITY, DURATION_S, Decider, Event, EventKind, LATE_MS, Moment, Order, Outcome, Overload,
+    BANDWIDTH_MB, CAPACITY, DURATION_S, Decider, Event, EventKind, LATE_MS, Moment, Order, Overload, OverloadOutcome,
     PATIENCE_S, SHARDS_EACH, TROUBLE_S, Trouble,
 };
 use crate::prng;
@@ -22,7 +22,7 @@ pub struct Cluster<'a> {
     human: Human,
     /// Whether a node was suspected or trusted since all was settled.
     is_stirred: bool,
-    outcome: Outcome,
+    outcome: OverloadOutcome,
 }
 
 struct Node {
@@ -85,7 +85,7 @@ impl<'a> Cluster<'a> {
             transfers: Vec::new(),
             human: Human { looks_s: None, is_awake: false, added: None },
             is_stirred: false,
-            outcome: Outcome {
+            outcome: OverloadOutcome {
                 moments: Vec::new(),
                 failed: Vec::new(),
                 events: Vec::new(),
@@ -101,7 +101,7 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    pub fn run(mut self) -> Outcome {
+    pub fn run(mut self) -> OverloadOutcome {
         for second in 0..DURATION_S {
             self.second = second;
             self.trouble();

@@ -148,7 +148,7 @@ pub struct Moment {
 
 /// How it went.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Outcome {
+pub struct OverloadOutcome {
     /// By second and node. An added node is there from the second on in which it was added.
     pub moments: Vec<Vec<Moment>>,
     /// Requests that failed, by second.
@@ -169,7 +169,7 @@ pub struct Outcome {
     pub n_transfers: u32,
 }
 
-impl Outcome {
+impl OverloadOutcome {
     /// Failed requests of a thousand.
     pub fn failed_permille(&self) -> u32 {
         (self.n_failed * 1_000).checked_div(self.n_asked).unwrap_or(0) as u32
@@ -204,16 +204,20 @@ impl Outcome {
 }
 
 /// Runs it.
-pub fn run(settings: &Overload) -> Outcome {
+pub fn run(settings: &Overload) -> OverloadOutcome {
     cluster::Cluster::new(settings).run()
 }
 
-impl fmt::Display for Outcome {
+impl fmt::Display for OverloadOutcome {
     /// The events, one a line.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.events.iter().try_for_each(|event| writeln!(f, "{event}"))
     }
 }
+
+/// The earlier name of [`OverloadOutcome`].
+#[deprecated(note = "now `OverloadOutcome`")]
+pub type Outcome = OverloadOutcome;
 
 #[cfg(test)]
 mod tests;

@@ -1,7 +1,7 @@
 //! The same changes under one scheme after the other.
 
 use crate::job::Job;
-use crate::placement::rebalance::{Fault, Outcome, Plan, Scheme, Setup, plan};
+use crate::placement::rebalance::{Fault, Plan, RebalanceOutcome, Scheme, Setup, plan};
 
 /// Plans of several schemes, of which one at a time is in memory.
 #[derive(Clone, Debug)]
@@ -10,7 +10,7 @@ pub struct Comparison {
     schemes: Vec<Scheme>,
     /// The one in hand.
     plan: Option<Plan>,
-    found: Vec<(Scheme, Result<Outcome, Fault>)>,
+    found: Vec<(Scheme, Result<RebalanceOutcome, Fault>)>,
 }
 
 /// Compares schemes on a setup's changes; its own scheme has no say. For a scheme that cannot do them, the outcome is
@@ -20,7 +20,7 @@ pub fn compare(setup: &Setup, schemes: &[Scheme]) -> Comparison {
 }
 
 impl Job for Comparison {
-    type Output = Vec<(Scheme, Result<Outcome, Fault>)>;
+    type Output = Vec<(Scheme, Result<RebalanceOutcome, Fault>)>;
 
     fn advance(&mut self, units: u32) -> Option<Self::Output> {
         let Some(&scheme) = self.schemes.get(self.found.len()) else { return Some(std::mem::take(&mut self.found)) };

@@ -26,7 +26,7 @@ pub use change::{CHANGES_MAX, Change, ChangeError, FACTOR_TENTHS_MAX, parse_chan
 pub use comparison::{Comparison, compare};
 pub use dynamic::Dynamic;
 pub use outcome::{
-    ARCS_MAX, Evenness, FLOWS_MAX, FOLLOWED_MAX, Flow, Followed, Load, MigrationSource, Outcome, Stage, State,
+    ARCS_MAX, Evenness, FLOWS_MAX, FOLLOWED_MAX, Flow, Followed, Load, MigrationSource, RebalanceOutcome, Stage, State,
 };
 pub use placement::Placement;
 pub use plan::{Fault, FaultKind, KEYS_MAX, Plan, Setup, nodes_after, plan};
@@ -34,3 +34,7 @@ pub use scheme::{Cost, SCHEMES, SHARDS_MAX, Scheme, SchemeError};
 
 #[deprecated(note = "now `MigrationSource`")]
 pub type Meanwhile = MigrationSource;
+
+/// The earlier name of [`RebalanceOutcome`].
+#[deprecated(note = "now `RebalanceOutcome`")]
+pub type Outcome = RebalanceOutcome;

@@ -8,7 +8,7 @@ use crate::tick::Tick;
 
 /// States and changes in turn: a state, a change, the state after it …
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Outcome {
+pub struct RebalanceOutcome {
     /// One more than there are changes.
     pub states: Vec<State>,
     /// What each change moved.
@@ -167,7 +167,7 @@ fn ppm(part: u32, all: u32) -> u32 {
     (u64::from(part) * 1_000_000 / u64::from(all.max(1))) as u32
 }
 
-impl Outcome {
+impl RebalanceOutcome {
     /// A short name for where everything is, and what moved.
     pub fn fingerprint(&self) -> String {
         let mut hash = Fnv1a::default();

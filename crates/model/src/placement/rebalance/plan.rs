@@ -8,7 +8,7 @@ use crate::job::Job;
 use crate::placement::hash;
 use crate::placement::rebalance::outcome::{ARCS_MAX, Evenness, FOLLOWED_MAX, Followed, State};
 use crate::placement::rebalance::tally::Tally;
-use crate::placement::rebalance::{CHANGES_MAX, Change, Outcome, Placement, Scheme};
+use crate::placement::rebalance::{CHANGES_MAX, Change, Placement, RebalanceOutcome, Scheme};
 use crate::placement::ring::{NODES_MAX, Node, Ring, TOKENS_MAX, equal_nodes, letters};
 
 /// The most keys that a plan follows.
@@ -92,7 +92,7 @@ pub struct Plan {
     tally: Tally,
     n_done: u64,
     n_all: u64,
-    outcome: Outcome,
+    outcome: RebalanceOutcome,
 }
 
 /// What there is to do, in this order; for each scene, all but the first.
@@ -153,7 +153,7 @@ pub fn plan(setup: &Setup) -> Result<Plan, Fault> {
         tally: Tally::default(),
         n_done: 0,
         n_all: u64::from(n_hashes) + placed.sum::<u64>() + filled.sum::<u64>(),
-        outcome: Outcome::default(),
+        outcome: RebalanceOutcome::default(),
         setup: setup.clone(),
         scenes,
     })
@@ -278,9 +278,9 @@ impl Scene {
 // --- Key after key
 
 impl Job for Plan {
-    type Output = Outcome;
+    type Output = RebalanceOutcome;
 
-    fn advance(&mut self, units: u32) -> Option<Outcome> {
+    fn advance(&mut self, units: u32) -> Option<RebalanceOutcome> {
         let mut left = units.max(1);
         while left > 0 {
             if self.keys.is_empty() {

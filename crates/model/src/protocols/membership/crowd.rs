@@ -69,7 +69,7 @@ struct Node {
 }
 
 /// A crash under way.
-struct Run<'a> {
+struct CrashRun<'a> {
     of: &'a Crashes,
     nodes: Vec<Node>,
     luck: Stream,
@@ -101,7 +101,7 @@ impl Job for Crashes {
             if self.runs.len() as u32 == self.n_runs() {
                 break;
             }
-            let play = |in_step| Run::new(self, self.runs.len() as u64, in_step).play();
+            let play = |in_step| CrashRun::new(self, self.runs.len() as u64, in_step).play();
             let ([suspected, declared, known], [.., known_in_step]) = (play(false), play(true));
             self.runs.push([suspected, declared, known, known_in_step]);
         }
@@ -113,8 +113,8 @@ impl Job for Crashes {
     }
 }
 
-impl Run<'_> {
-    fn new(of: &Crashes, seed: u64, in_step: bool) -> Run<'_> {
+impl CrashRun<'_> {
+    fn new(of: &Crashes, seed: u64, in_step: bool) -> CrashRun<'_> {
         let mut luck = stream(seed, "crowd", "");
         let mut below = |bound: u64| luck.next_u64() % bound.max(1);
         let node = |_| Node {
@@ -132,7 +132,7 @@ impl Run<'_> {
         let shortest = shortest_suspicion(of.swim.patience, of.n, of.interval);
         let stages = [Tick::ZERO; 3];
         let queue = BinaryHeap::new();
-        let mut run = Run { of, nodes, luck, queue, n_queued: 0, shortest, n_dead: 0, stages };
+        let mut run = CrashRun { of, nodes, luck, queue, n_queued: 0, shortest, n_dead: 0, stages };
         (0..run.nodes.len()).for_each(|node| run.ask_first(node));
         run
     }

@@ -87,7 +87,14 @@ impl Raft {
         }
     }
 
-    pub(super) fn on_ask(&self, replica: &mut Replica, from: u8, term: u16, last: Spot, out: &mut Outbox<Self>) {
+    pub(super) fn on_request_vote(
+        &self,
+        replica: &mut Replica,
+        from: u8,
+        term: u16,
+        last: Spot,
+        out: &mut Outbox<Self>,
+    ) {
         self.meet(replica, term, out);
         let why = self.why_not(replica, from, term, last);
         match why {
@@ -113,7 +120,14 @@ impl Raft {
         (self.rules.has(Rule::NewestLog) && theirs < own).then_some(Why::NewerLog { own, theirs })
     }
 
-    pub(super) fn on_vote(&self, replica: &mut Replica, from: u8, term: u16, is_yes: bool, out: &mut Outbox<Self>) {
+    pub(super) fn on_request_vote_reply(
+        &self,
+        replica: &mut Replica,
+        from: u8,
+        term: u16,
+        is_yes: bool,
+        out: &mut Outbox<Self>,
+    ) {
         self.meet(replica, term, out);
         if let Role::Candidate { votes } = &mut replica.role
             && term == replica.term
@@ -125,7 +139,7 @@ impl Raft {
     }
 
     /// Somebody asks before an election. No promise is made, and nobody's term changes.
-    pub(super) fn on_would(&self, replica: &mut Replica, from: u8, term: u16, last: Spot, out: &mut Outbox<Self>) {
+    pub(super) fn on_pre_vote(&self, replica: &mut Replica, from: u8, term: u16, last: Spot, out: &mut Outbox<Self>) {
         let is_recent = |heard: Tick| out.clock.0.saturating_sub(heard.0) < self.timeout.0.0;
         let why = match replica.leads() || replica.heard_at.is_some_and(is_recent) {
             true => Some(Why::HearsLeader),
@@ -137,7 +151,14 @@ impl Raft {
         out.send(from, Message::Sure { term: replica.term, is_yes: why.is_none() });
     }
 
-    pub(super) fn on_sure(&self, replica: &mut Replica, from: u8, term: u16, is_yes: bool, out: &mut Outbox<Self>) {
+    pub(super) fn on_pre_vote_reply(
+        &self,
+        replica: &mut Replica,
+        from: u8,
+        term: u16,
+        is_yes: bool,
+        out: &mut Outbox<Self>,
+    ) {
         self.meet(replica, term, out);
         if let Role::Wondering { sure } = &mut replica.role
             && is_yes

@@ -6,23 +6,27 @@ use std::rc::Rc;
 use super::{Entry, Spot};
 use crate::protocol::Request;
 
-/// What servers send each other.
+/// What servers send each other. Each says its name in the paper: programs match on these variants, and a variant
+/// cannot have a second name.
 #[derive(Clone, Debug)]
 pub enum Message {
     /// What a client asked somebody who does not lead.
     Forward(Rc<Request>),
-    /// Would you vote for me in that term? My log ends there.
+    /// PreVote: would you vote for me in that term? My log ends there.
+    #[doc(alias = "PreVote")]
     Would { term: u16, last: Spot },
-    /// The answer, in that term.
+    /// The reply to PreVote, in that term.
     Sure { term: u16, is_yes: bool },
-    /// Vote for me in this term. My log ends there.
+    /// RequestVote: vote for me in this term. My log ends there.
+    #[doc(alias = "RequestVote")]
     Ask { term: u16, last: Spot },
-    /// The answer, in that term.
+    /// The reply to RequestVote, in that term.
     Vote { term: u16, is_yes: bool },
-    /// Entries that come behind that spot of the leader's log, and how many are committed. Without entries it only says
-    /// that the leader is there.
+    /// AppendEntries: entries that come behind that spot of the leader's log, and how many are committed. Without
+    /// entries it only says that the leader is there.
+    #[doc(alias = "AppendEntries")]
     Append { term: u16, before: Spot, entries: Rc<[Entry]>, committed: u32 },
-    /// The answer: all up to this index is as the leader has it, or may be if it was refused.
+    /// The reply to AppendEntries: all up to this index is as the leader has it, or may be if it was refused.
     Appended { term: u16, upto: u32, reply: Reply },
 }
 
@@ -115,14 +119,14 @@ impl fmt::Display for Message {
         let answer = |is_yes: bool| if is_yes { "yes" } else { "no" };
         match self {
             Message::Forward(request) => write!(f, "Forward {}", request.action.about(request.key)),
-            Message::Would { term, .. } => write!(f, "Would you vote, term {term}"),
-            Message::Sure { is_yes, .. } => write!(f, "Sure {}", answer(*is_yes)),
-            Message::Ask { term, .. } => write!(f, "Ask for a vote, term {term}"),
+            Message::Would { term, .. } => write!(f, "PreVote for term {term}"),
+            Message::Sure { is_yes, .. } => write!(f, "PreVoted {}", answer(*is_yes)),
+            Message::Ask { term, .. } => write!(f, "RequestVote for term {term}"),
             Message::Vote { is_yes, .. } => write!(f, "Vote {}", answer(*is_yes)),
             Message::Append { entries, .. } => match &**entries {
                 [] => f.write_str("Heartbeat"),
-                [entry] => write!(f, "Append {}", entry.text()),
-                [entry, more @ ..] => write!(f, "Append {} and {} more", entry.text(), more.len()),
+                [entry] => write!(f, "AppendEntries {}", entry.text()),
+                [entry, more @ ..] => write!(f, "AppendEntries {} and {} more", entry.text(), more.len()),
             },
             Message::Appended { upto, reply, .. } => match reply {
                 Reply::Stored => write!(f, "Appended {upto}"),

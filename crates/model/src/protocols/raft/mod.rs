@@ -216,15 +216,15 @@ impl Protocol for Raft {
             Message::Forward(request) if replica.leads() => self.take(replica, request, out),
             // It passes the request on when it hears a leader.
             Message::Forward(request) => replica.waiting.push(Request::clone(request)),
-            Message::Would { term, last } => self.on_would(replica, from, *term, *last, out),
-            Message::Sure { term, is_yes } => self.on_sure(replica, from, *term, *is_yes, out),
-            Message::Ask { term, last } => self.on_ask(replica, from, *term, *last, out),
-            Message::Vote { term, is_yes } => self.on_vote(replica, from, *term, *is_yes, out),
+            Message::Would { term, last } => self.on_pre_vote(replica, from, *term, *last, out),
+            Message::Sure { term, is_yes } => self.on_pre_vote_reply(replica, from, *term, *is_yes, out),
+            Message::Ask { term, last } => self.on_request_vote(replica, from, *term, *last, out),
+            Message::Vote { term, is_yes } => self.on_request_vote_reply(replica, from, *term, *is_yes, out),
             Message::Append { term, before, entries, committed } => {
-                self.on_append(replica, from, (*term, *before), entries, *committed, out);
+                self.on_append_entries(replica, from, (*term, *before), entries, *committed, out);
             }
             Message::Appended { term, upto, reply } => {
-                self.on_appended(replica, from, *term, (*upto, *reply), out);
+                self.on_append_entries_reply(replica, from, *term, (*upto, *reply), out);
             }
         }
     }

@@ -53,7 +53,7 @@ impl Raft {
         out.send(peer, Message::Append { term: replica.term, before, entries, committed: replica.committed });
     }
 
-    pub(super) fn on_append(
+    pub(super) fn on_append_entries(
         &self,
         replica: &mut Replica,
         from: u8,
@@ -95,7 +95,7 @@ impl Raft {
         }
     }
 
-    pub(super) fn on_appended(
+    pub(super) fn on_append_entries_reply(
         &self,
         replica: &mut Replica,
         from: u8,

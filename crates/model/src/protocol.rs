@@ -72,6 +72,13 @@ pub trait Protocol: Sized {
         Vec::new()
     }
 
+    /// A hash of the replica, by which a search through [long stories](crate::counterexample::Long) knows a state
+    /// again. It covers all that decides what the replica holds and does, but no times and nothing drawn by chance. A
+    /// request counts by its number. Without it the search prints the replica, which takes half of its time.
+    fn digest(_: &Self::Replica) -> Option<u64> {
+        None
+    }
+
     /// What comes back with the replicas that are down, if those that are up can do nothing without them. Such a write
     /// is out of reach, and not lost: nobody has gone on without it. Nothing if those that are up go on.
     ///

@@ -6,6 +6,7 @@ use std::fmt::{self, Display};
 use faultline_model::history::{Outcome, Value};
 use faultline_model::ids::{OpId, Word};
 use faultline_model::maths::latency::Leg;
+use faultline_model::prng::Fnv1a;
 use faultline_model::protocol::{Answer, Holding, Outbox, Protocol, Request};
 use faultline_model::version::VersionVector;
 
@@ -77,6 +78,13 @@ impl Protocol for Copies {
 
     fn leg(_: &Message) -> Leg {
         Leg::Write
+    }
+
+    fn digest(Server { held, open }: &Server) -> Option<u64> {
+        let mut hash = Fnv1a::default();
+        hash.word(held.len() as u64);
+        held.iter().chain(open.iter().map(|(write, _)| write)).for_each(|write| hash.word(write.0.into()));
+        Some(hash.mixed())
     }
 
     fn holdings(&self, server: &Server) -> Vec<Holding> {

@@ -7,11 +7,11 @@
 //! Stories are tried by the number of their steps. A state that was reached before is left. Only the way to each state
 //! is kept, in a dozen bytes. The states are made again, since those behind each other share most of their way.
 
-use std::collections::BTreeSet;
 use std::fmt::Debug;
 use std::ops::ControlFlow;
 
-use super::rest::{Cluster, Rest};
+use super::known::Known;
+use super::rest::{Cluster, Rest, Scratch};
 use super::story::{Move, Story, after};
 use super::{Counterexample, Question};
 use crate::checks::Property;
@@ -87,7 +87,8 @@ pub fn is_suited(property: Property) -> bool {
 /// A search through long stories.
 struct LongSearch<P: Protocol> {
     beat: Tick,
-    known: BTreeSet<u64>,
+    known: Known,
+    scratch: Scratch<P>,
     /// How each state was first reached: from which one, and by what. The first one is the beginning.
     ways: Vec<(u32, Move)>,
     /// The state that is gone on from next, and the end of those that were reached in as many steps.
@@ -105,9 +106,12 @@ impl<P: Protocol<Replica: Debug, Timer: Clone>> LongSearch<P> {
     /// Begins with the cluster before the first step.
     fn new(question: &Question<P>, beat: Tick) -> LongSearch<P> {
         let start = Cluster::new(question, beat).start();
+        let mut known = Known::default();
+        known.insert(start.fingerprint());
         LongSearch {
             beat,
-            known: BTreeSet::from([start.fingerprint()]),
+            known,
+            scratch: Scratch::default(),
             ways: vec![(0, Move::Heal)],
             next: 0,
             end: 1,
@@ -156,12 +160,15 @@ impl<P: Protocol<Replica: Debug, Timer: Clone>> GoOn<P> for LongSearch<P> {
         if self.known.len() > STATES_MAX || self.n_unplayed > UNPLAYED_MAX {
             return ControlFlow::Break(Err(self.n_steps - 1));
         }
-        let (cluster, from) = (Cluster::new(question, self.beat), self.next as u32);
+        let cluster = Cluster { question, beat: self.beat, scratch: std::mem::take(&mut self.scratch) };
+        let from = self.next as u32;
         self.next += 1;
         let rest = self.walk(&cluster, from);
+        let mut reached = rest.clone();
         for happens in cluster.moves(&rest) {
             self.n_runs += 1;
-            let reached = cluster.after(&rest, happens);
+            reached.clone_from(&rest);
+            cluster.step(&mut reached, happens);
             if !self.known.insert(reached.fingerprint()) {
                 continue;
             }
@@ -175,6 +182,7 @@ impl<P: Protocol<Replica: Debug, Timer: Clone>> GoOn<P> for LongSearch<P> {
                 self.ways.push((from, happens));
             }
         }
+        self.scratch = cluster.scratch;
         ControlFlow::Continue(())
     }
 

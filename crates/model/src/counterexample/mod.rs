@@ -29,6 +29,7 @@
 //! The tests try all stories of small scopes without leaving anything out, and compare.
 
 mod judge;
+mod known;
 mod length;
 mod long;
 mod print;
@@ -36,10 +37,11 @@ mod rest;
 mod servers;
 mod story;
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, VecDeque};
 use std::fmt::Debug;
 use std::ops::ControlFlow;
 
+use known::Known;
 pub use length::length;
 use long::GoOn;
 pub use long::Long;
@@ -96,7 +98,7 @@ pub struct Counterexample {
 /// A search that can be interrupted anywhere.
 pub struct Search<P: Protocol> {
     question: Question<P>,
-    known: BTreeSet<u64>,
+    known: Known,
     ahead: BTreeMap<Cost, VecDeque<Story>>,
     n_ahead: u32,
     n_runs: u32,
@@ -123,7 +125,7 @@ impl<P: Protocol<Replica: Debug>> Search<P> {
             (scope.n_late, scope.n_long) = (scope.n_steps - N_STEPS_SHORT + 1, scope.n_steps + n_more);
             scope.n_steps = N_STEPS_SHORT;
         }
-        let (known, ahead) = (BTreeSet::new(), BTreeMap::new());
+        let (known, ahead) = (Known::default(), BTreeMap::new());
         let mut search = Search { question, known, ahead, n_ahead: 0, n_runs: 0, long: None };
         search.push(Story::of(search.question.scope));
         search
@@ -168,7 +170,7 @@ impl<P: Protocol<Replica: Debug>> Search<P> {
         let is_over = is_early && story.n_steps == question.scope.n_steps;
         let is_new = is_over || self.known.insert(print::fingerprint(&world, story.standing()));
         let moments = if is_new { moments(world, story.is_troubled(), is_over) } else { Vec::new() };
-        if is_broken || !is_early {
+        if is_broken || !is_early && story.has_asked_enough(question.property) {
             // Where nothing has to be mended, it does not matter when.
             let n_ends = if story.is_mended() { 1 } else { moments.len() };
             let found = moments.iter().take(n_ends).find_map(|(at, _)| question.ended(story, *at));
@@ -230,7 +232,7 @@ impl<P: Protocol<Replica: Debug>> Job for Search<P> {
                 continue;
             }
             if self.long.is_none() {
-                self.known.clear();
+                self.known = Known::default();
                 self.long = self.question.long_search();
             }
             match self.long.as_mut().map(|long| long.go_on(&self.question)) {

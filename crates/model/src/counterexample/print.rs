@@ -75,18 +75,15 @@ pub fn fingerprint<P: Protocol<Replica: Debug>>(world: &World<'_, P>, more: impl
     hash.mixed()
 }
 
-/// A server that states share, with what is asked of it again and again.
+/// A server that states share, with its fingerprint once somebody has asked.
 pub struct Shared<T> {
     of: Rc<T>,
-    /// The hash of what it looks like when printed, its times aside.
     print: Cell<Option<u64>>,
-    /// A bit for each write in it, once somebody has asked.
-    pub holds: Cell<Option<u32>>,
 }
 
 impl<T: Clone> Shared<T> {
     pub fn new(of: T) -> Shared<T> {
-        Shared { of: of.into(), print: Cell::default(), holds: Cell::default() }
+        Shared { of: of.into(), print: Cell::default() }
     }
 
     pub fn get(&self) -> &T {
@@ -94,17 +91,20 @@ impl<T: Clone> Shared<T> {
     }
 
     pub fn get_mut(&mut self) -> &mut T {
-        (self.print, self.holds) = Default::default();
+        self.print.set(None);
         Rc::make_mut(&mut self.of)
     }
 }
 
 impl<T: Debug> Shared<T> {
-    pub fn print(&self) -> u64 {
+    /// Its fingerprint: the protocol's own, if there is one.
+    pub fn print(&self, digest: fn(&T) -> Option<u64>) -> u64 {
         self.print.get().unwrap_or_else(|| {
-            let mut printer = Printer::default();
-            let _ = write!(printer, "{:?}", self.of);
-            let print = printer.hash.mixed();
+            let print = digest(&self.of).unwrap_or_else(|| {
+                let mut printer = Printer::default();
+                let _ = write!(printer, "{:?}", self.of);
+                printer.hash.mixed()
+            });
             self.print.set(Some(print));
             print
         })
@@ -113,6 +113,6 @@ impl<T: Debug> Shared<T> {
 
 impl<T> Clone for Shared<T> {
     fn clone(&self) -> Shared<T> {
-        Shared { of: self.of.clone(), print: self.print.clone(), holds: self.holds.clone() }
+        Shared { of: self.of.clone(), print: self.print.clone() }
     }
 }

@@ -3,13 +3,14 @@
 //! The protocol's own handlers run here, without the clock, the luck and the trace of a [`World`](crate::world::World).
 //! So a step takes some microseconds, and whoever keeps a state can go on from it as often as it takes.
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::fmt::Debug;
 use std::rc::Rc;
 
 use super::Question;
 use super::judge;
+use super::known::Known;
 use super::print::Shared;
 use super::servers::{n_down_max, named, parts};
 use super::story::{Move, word};
@@ -33,16 +34,30 @@ pub struct Cluster<'a, P: Protocol> {
     pub question: &'a Question<P>,
     /// Timers that are set for longer do not run out. The others do after each step, such as those of heartbeats.
     pub beat: Tick,
+    pub scratch: Scratch<P>,
+}
+
+/// What each step would otherwise make or find out anew.
+pub struct Scratch<P: Protocol> {
     /// The same for all, at any time.
     luck: Stream,
     /// Room for what is on its way, and for what a handler says: a step needs it for some microseconds.
     mail: Cell<Mail<P>>,
-    effects: Cell<Vec<Effect<P>>>,
+    effects: RefCell<Vec<Effect<P>>>,
+    /// A bit for each write in a server, by its fingerprint. Only where nobody reads, so each request is a write.
+    holds: RefCell<Known<u32>>,
+}
+
+impl<P: Protocol> Default for Scratch<P> {
+    fn default() -> Scratch<P> {
+        let (mail, effects, holds) = Default::default();
+        Scratch { luck: stream(0, "rest", ""), mail, effects, holds }
+    }
 }
 
 /// Its state between two steps.
 pub struct Rest<P: Protocol> {
-    servers: Vec<Shared<P::Replica>>,
+    pub servers: Vec<Shared<P::Replica>>,
     /// What runs out after the next step, and whose it is.
     timers: Vec<(u8, P::Timer)>,
     /// Most steps ask nothing, and share them with the state before.
@@ -69,7 +84,7 @@ type Mail<P> = VecDeque<Letter<P>>;
 
 impl<'a, P: Protocol<Timer: Clone>> Cluster<'a, P> {
     pub fn new(question: &'a Question<P>, beat: Tick) -> Cluster<'a, P> {
-        Cluster { question, beat, luck: stream(0, "rest", ""), mail: Cell::default(), effects: Cell::default() }
+        Cluster { question, beat, scratch: Scratch::default() }
     }
 
     /// Before the first step.
@@ -85,7 +100,7 @@ impl<'a, P: Protocol<Timer: Clone>> Cluster<'a, P> {
             leads: 0,
             now: Tick::ZERO,
         };
-        let mut mail = self.mail.take();
+        let mut mail = self.scratch.mail.take();
         (0..n).for_each(|id| self.handle(&mut rest, &mut mail, id, |it, server, out| it.on_start(server, out)));
         self.calm(&mut rest, mail);
         rest
@@ -125,9 +140,15 @@ impl<'a, P: Protocol<Timer: Clone>> Cluster<'a, P> {
     /// The state after a step, once everybody has said what they say regularly.
     pub fn after(&self, rest: &Rest<P>, happens: Move) -> Rest<P> {
         let mut rest = rest.clone();
+        self.step(&mut rest, happens);
+        rest
+    }
+
+    /// The same in its place.
+    pub fn step(&self, rest: &mut Rest<P>, happens: Move) {
         rest.now = rest.now + PAUSE;
         rest.touched |= happens.touches();
-        let mut mail = self.mail.take();
+        let mut mail = self.scratch.mail.take();
         match happens {
             Move::Write { client, replica, key } | Move::Read { client, replica, key } => {
                 let request = rest.ask(client, replica, word(key), matches!(happens, Move::Write { .. }));
@@ -140,15 +161,14 @@ impl<'a, P: Protocol<Timer: Clone>> Cluster<'a, P> {
             }
             Move::Restart(id) => {
                 rest.down &= !(1 << id);
-                self.handle(&mut rest, &mut mail, id, |it, server, out| it.on_start(server, out));
+                self.handle(rest, &mut mail, id, |it, server, out| it.on_start(server, out));
             }
-            Move::Stand(id) => self.handle(&mut rest, &mut mail, id, |it, server, out| it.on_stand(server, out)),
+            Move::Stand(id) => self.handle(rest, &mut mail, id, |it, server, out| it.on_stand(server, out)),
             Move::Cut(apart) => rest.cut = apart,
             Move::Heal => rest.cut = 0,
             Move::Late(_) | Move::Release => {}
         }
-        self.calm(&mut rest, mail);
-        rest
+        self.calm(rest, mail);
     }
 
     /// Lets everything arrive, and then what the timers set off.
@@ -158,7 +178,7 @@ impl<'a, P: Protocol<Timer: Clone>> Cluster<'a, P> {
             self.handle(rest, &mut mail, id, |it, server, out| it.on_timer(server, timer, out));
         }
         self.deliver(rest, &mut mail);
-        self.mail.set(mail);
+        self.scratch.mail.set(mail);
     }
 
     fn deliver(&self, rest: &mut Rest<P>, mail: &mut Mail<P>) {
@@ -187,7 +207,7 @@ impl<'a, P: Protocol<Timer: Clone>> Cluster<'a, P> {
         id: u8,
         call: impl FnOnce(&P, &mut P::Replica, &mut Outbox<P>),
     ) {
-        let (mut luck, mut effects) = (self.luck.clone(), self.effects.take());
+        let (mut luck, mut effects) = (self.scratch.luck.clone(), self.scratch.effects.borrow_mut());
         let n_replicas = self.question.setup.n_replicas;
         let mut out = Outbox { me: id, n_replicas, clock: rest.now, luck: &mut luck, effects: &mut effects };
         call(&self.question.protocol, rest.servers[usize::from(id)].get_mut(), &mut out);
@@ -203,12 +223,11 @@ impl<'a, P: Protocol<Timer: Clone>> Cluster<'a, P> {
                 Effect::Timer(..) | Effect::Background(..) | Effect::Note(_) => {}
             }
         }
-        self.effects.set(effects);
     }
 }
 
 // Whether the promise is broken.
-impl<P: Protocol<Timer: Clone>> Cluster<'_, P> {
+impl<P: Protocol<Replica: Debug, Timer: Clone>> Cluster<'_, P> {
     /// Whether it is if nothing happens any more, but the network works again and time-outs run out.
     pub fn is_broken(&self, rest: &Rest<P>) -> bool {
         match self.question.property {
@@ -225,12 +244,13 @@ impl<P: Protocol<Timer: Clone>> Cluster<'_, P> {
         let is_done = |it: &&Operation| it.action.is_write() && it.outcome.is_done();
         let done = rest.operations.iter().filter(is_done).fold(0, |all, write| all | 1 << write.id.0);
         let up = || (0..self.question.setup.n_replicas).filter(|id| rest.down >> id & 1 == 0);
-        let held = || up().map(|id| self.holds(&rest.servers[usize::from(id)]));
-        if done & !held().fold(0, |all, it| all | it) != 0 {
+        let held = up().map(|id| self.holds(&rest.servers[usize::from(id)]));
+        let (by_any, by_all) = held.fold((0, u32::MAX), |(any, all), it| (any | it, all & it));
+        if done & !by_any != 0 {
             return true;
         }
         // What everybody has stays, whoever wins.
-        if done & !held().fold(u32::MAX, |all, it| all & it) == 0 {
+        if done & !by_all == 0 {
             return false;
         }
         if rest.cut != 0 {
@@ -242,15 +262,13 @@ impl<P: Protocol<Timer: Clone>> Cluster<'_, P> {
 
     /// A bit for each write that a server holds, or that stands before one in its log.
     fn holds(&self, server: &Shared<P::Replica>) -> u32 {
-        server.holds.get().unwrap_or_else(|| {
+        self.scratch.holds.borrow_mut().get_or(server.print(P::digest), || {
             let protocol = &self.question.protocol;
             let held = protocol.holdings(server.get()).iter().fold(0, |all, it| all | 1 << it.write.0);
             let with = |all: u32, it: &OpId| all | 1 << it.0;
-            let holds = protocol.origins(server.get()).iter().rev().fold(held, |all, origin| {
+            protocol.origins(server.get()).iter().rev().fold(held, |all, origin| {
                 if all >> origin.write.0 & 1 == 1 { origin.found.iter().fold(all, with) } else { all }
-            });
-            server.holds.set(Some(holds));
-            holds
+            })
         })
     }
 }
@@ -259,6 +277,14 @@ impl<P: Protocol<Timer: Clone>> Clone for Rest<P> {
     fn clone(&self) -> Rest<P> {
         let (servers, timers, operations) = (self.servers.clone(), self.timers.clone(), self.operations.clone());
         Rest { servers, timers, operations, ..*self }
+    }
+
+    /// Keeps the room that it has.
+    fn clone_from(&mut self, other: &Rest<P>) {
+        let (mut servers, mut timers) = (std::mem::take(&mut self.servers), std::mem::take(&mut self.timers));
+        servers.clone_from(&other.servers);
+        timers.clone_from(&other.timers);
+        *self = Rest { servers, timers, operations: other.operations.clone(), ..*other };
     }
 }
 
@@ -294,7 +320,7 @@ impl<P: Protocol<Replica: Debug>> Rest<P> {
     /// Equal for states that go on alike.
     pub fn fingerprint(&self) -> u64 {
         let mut hash = Fnv1a::default();
-        self.servers.iter().for_each(|server| hash.word(server.print()));
+        self.servers.iter().for_each(|server| hash.word(server.print(P::digest)));
         hash.word(u64::from(self.down) << 32 | u64::from(self.cut));
         for operation in &*self.operations {
             // Answers come before the requests of later steps.

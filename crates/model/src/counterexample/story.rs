@@ -151,14 +151,22 @@ impl Story {
         !self.is_mended() || self.down != 0
     }
 
-    /// Whether the story can break the promise, with as many more steps as the scope has.
-    fn may_break(&self, property: Property, n_steps_max: u8) -> bool {
+    /// Whether it has the requests that it takes to break the promise.
+    pub fn has_asked_enough(&self, property: Property) -> bool {
+        self.n_missing(property) == 0
+    }
+
+    fn n_missing(&self, property: Property) -> u8 {
         let count = |is: fn(&Move) -> bool| self.moves.iter().filter(|(_, it)| is(it)).count() as u8;
         let (n_writes, n_reads) = n_needed(property);
-        let n_missing = n_writes.saturating_sub(count(|it| matches!(it, Move::Write { .. })))
-            + n_reads.saturating_sub(count(|it| matches!(it, Move::Read { .. })));
+        n_writes.saturating_sub(count(|it| matches!(it, Move::Write { .. })))
+            + n_reads.saturating_sub(count(|it| matches!(it, Move::Read { .. })))
+    }
+
+    /// Whether the story can break the promise, with as many more steps as the scope has.
+    fn may_break(&self, property: Property, n_steps_max: u8) -> bool {
         let n_left = n_steps_max - self.n_steps;
-        n_missing <= n_left && (n_left > 0 || self.ends_well(property))
+        self.n_missing(property) <= n_left && (n_left > 0 || self.ends_well(property))
     }
 
     /// Whether the last step can break the promise: whoever reads sees it only then.

@@ -287,3 +287,29 @@ fn figure_eight_of_the_raft_paper_is_found_from_the_rule_that_is_off() {
         548 heal"#]]
     .assert_eq(&steps);
 }
+
+#[test]
+fn the_digest_of_a_raft_server_tells_apart_what_printing_does() {
+    use std::collections::BTreeSet;
+
+    use super::print::Shared;
+    use crate::protocols::raft::Replica;
+
+    fn walk(cluster: &Cluster<'_, Raft>, rest: &Rest<Raft>, n_left: u8, meet: &mut dyn FnMut(&Replica)) {
+        rest.servers.iter().for_each(|server| meet(server.get()));
+        for happens in cluster.moves(rest).into_iter().filter(|_| n_left > 0) {
+            walk(cluster, &cluster.after(rest, happens), n_left - 1, meet);
+        }
+    }
+    for has_pre_vote in [false, true] {
+        let mut question = raft(Rules::ALL, Property::NoAckedWriteLost, 4);
+        question.protocol.has_pre_vote = has_pre_vote;
+        let (cluster, mut pairs) = (Cluster::new(&question, BEAT), BTreeSet::new());
+        walk(&cluster, &cluster.start(), 4, &mut |server| {
+            pairs.insert((Raft::digest(server), Shared::new(server.clone()).print(|_| None)));
+        });
+        let (digests, prints): (BTreeSet<_>, BTreeSet<_>) = pairs.iter().copied().unzip();
+        assert!(pairs.len() > 100);
+        assert_eq!([digests.len(), prints.len()], [pairs.len(); 2]);
+    }
+}

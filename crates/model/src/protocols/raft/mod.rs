@@ -32,6 +32,7 @@ pub use message::{Message, Note, Reply, Why};
 pub use rules::{Rule, Rules};
 
 use crate::maths::latency::Leg;
+use crate::prng::Fnv1a;
 use crate::protocol::{Holding, Origin, Outbox, Protocol, Request};
 use crate::tick::Tick;
 use log::Log;
@@ -280,6 +281,24 @@ impl Protocol for Raft {
     /// What stands before each write in its log. So whoever holds a write holds those before it, and no others.
     fn origins(&self, replica: &Replica) -> Vec<Origin> {
         replica.log.origins()
+    }
+
+    fn digest(replica: &Replica) -> Option<u64> {
+        let Replica { id, term, vote, log, has_started, role, committed, alarm, heard_at, waiting } = replica;
+        let mut hash = Fnv1a::default();
+        let mut take = |numbers: &[u32]| numbers.iter().for_each(|number| hash.word((*number).into()));
+        let server = |id: Option<u8>| id.map_or(0, |id| u32::from(id) + 1);
+        let flags = u32::from(*has_started) | u32::from(*alarm != 0) << 1 | u32::from(heard_at.is_some()) << 2;
+        take(&[(*id).into(), (*term).into(), server(*vote), *committed, flags, log.len(), waiting.len() as u32]);
+        log.entries().iter().for_each(|entry| take(&[entry.term.into(), entry.op.0, entry.taken_by.into()]));
+        waiting.iter().for_each(|request| take(&[request.op.0]));
+        match role {
+            Role::Follower { leader } => take(&[0, server(*leader)]),
+            Role::Wondering { sure } => take(&[1, *sure]),
+            Role::Candidate { votes } => take(&[2, *votes]),
+            Role::Leader { followers } => followers.iter().for_each(|it| take(&[3, it.held, it.next, it.sent])),
+        }
+        Some(hash.mixed())
     }
 
     fn awaited(&self, replicas: &[(Replica, bool)]) -> Vec<Holding> {

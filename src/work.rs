@@ -194,9 +194,11 @@ fn turn_later(runner: &Rc<RefCell<Runner>>, news: UseStateSetter<()>) {
     let known = Rc::downgrade(runner);
     let turn = move || {
         let Some(runner) = known.upgrade() else { return };
+        // Before the slice: a browser has such a timer wait for 4 ms, which pass meanwhile.
+        turn_later(&runner, news.clone());
         let is_news = runner.borrow_mut().turn(&browser::clock_ms);
-        if runner.borrow().is_going() {
-            turn_later(&runner, news.clone());
+        if !runner.borrow().is_going() {
+            runner.borrow_mut().timer = None;
         }
         if is_news {
             news.set(());

@@ -52,6 +52,14 @@ pub struct Outline {
     pub pillars: &'static [&'static str],
 }
 
+/// What a lecturer wants to know of a lab; `content/labs.toml` says what each is.
+pub struct Guide {
+    pub minutes: u8,
+    pub aim: &'static str,
+    pub belief: &'static str,
+    pub ask: &'static str,
+}
+
 /// One of the ten pillars of a reliable distributed system.
 #[derive(Debug, PartialEq)]
 pub struct Pillar {
@@ -62,7 +70,7 @@ pub struct Pillar {
 
 // TOPICS, MAP and LABS (in teaching order), CARD_IDS (by topic), PILLARS (in the order of the notes), PACKED (the files
 // of the words, by name), LESSONS (what each lab asks its visitors, as lines), STORIES (what each lab opens with),
-// `rows` (each lab by its name), `with_labs!`.
+// GUIDES (in the order of LABS), `rows` (each lab by its name), `with_labs!`.
 include!(concat!(env!("OUT_DIR"), "/index.rs"));
 
 /// The topic of that id.

@@ -53,6 +53,7 @@ id = "availability"
 topic = "reliability"
 title = "Availability"
 question = "How often?"
+guide = { minutes = 5, aim = "Multiply.", belief = "Nines add up.", ask = "How long?" }
 "#;
 
 const STORY: &str = r#"[[stories]]

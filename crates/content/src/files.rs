@@ -59,6 +59,22 @@ pub struct Lab {
     /// Whether a first visit keeps it for times without a network.
     #[serde(default)]
     pub is_kept_at_once: bool,
+    /// How to teach with it.
+    pub guide: Guide,
+}
+
+/// What a lecturer wants to know of a lab.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Guide {
+    /// How long to plan for its story with a vote and a discussion.
+    pub minutes: u8,
+    /// What students can do afterwards.
+    pub aim: String,
+    /// What they often believe before, wrongly.
+    pub belief: String,
+    /// What to ask them.
+    pub ask: String,
 }
 
 /// `<topic>/presets.toml`

@@ -26,6 +26,7 @@ pub fn index(content: &Content) -> String {
     table("LESSONS", "(&str, &str)", list(&lessons(content), |(lab, _)| told("lessons", lab)));
     table("STORIES", "(&str, &str)", list(&stories(content), |(lab, _)| told("story", lab)));
     table("LABS", "Lab", list(&content.labs, |lab| format!("rows::{}", lab.id.get_ref().to_uppercase())));
+    table("GUIDES", "Guide", list(&content.labs, |lab| format!("{:?}", lab.guide)));
     out + &lab_rows(&content.labs)
 }
 

@@ -1,6 +1,7 @@
 //! For teachers: a selection of cards as a file for Anki, Moodle and others, or as a sheet to print. The link carries
 //! the selection.
 
+mod halls;
 mod picking;
 mod selection;
 
@@ -10,7 +11,7 @@ use super::linked::use_linked;
 use super::packages::{one_file, packages};
 use super::topic_boxes::{checkbox, topic_boxes};
 use crate::browser;
-use crate::content::{Card, Inline, LABS, Lab, Pack, Topic};
+use crate::content::{Card, Inline, Pack, Topic};
 use crate::export::{self, Export, Format};
 use crate::link::QUERY_MAX;
 use crate::loading::{Loading, use_loading};
@@ -22,7 +23,6 @@ use crate::ui::choices::shuffled;
 use crate::ui::notice::link_notes;
 use crate::ui::number::counted;
 use crate::ui::panel::{once_running, select};
-use crate::ui::present;
 use crate::ui::rich_text::definition;
 use crate::values::choice_word;
 use picking::Picker;
@@ -125,7 +125,7 @@ fn week() -> Html {
                 { "Choose a lab below. Its story fills the screen, the hall raises hands for A, B or C, and the run answers. The \
                    keys of a remote lead on and back. Every lab also has a button “Present”: for each of its questions and \
                    challenges, and under “Share” for a run that you have prepared. The address then leads to that screen." }
-                { halls() }
+                { halls::halls() }
             </dd>
             <dt>{ "Set as homework" }</dt>
             <dd>
@@ -146,25 +146,6 @@ fn week() -> Html {
             <dd>{ "All cards are below, for Anki, Moodle, a spreadsheet or paper." }</dd>
         </dl>
     }
-}
-
-/// The story of each lab, before a lecture hall. A press also asks for the whole screen.
-fn halls() -> Html {
-    let lab = |lab: &'static Lab| {
-        let query = present::with("", Some("1"));
-        html! {
-            <li key={lab.id}>
-                <Link to={Route::Lab(lab)} {query}>{ lab.title }</Link>{ " " }<small>{ lab.question }</small>
-            </li>
-        }
-    };
-    let onclick = Callback::from(|event: MouseEvent| {
-        let is_followed = event.default_prevented();
-        if is_followed {
-            browser::fill_screen(true);
-        }
-    });
-    html! { <ul class="halls" {onclick}>{ for LABS.iter().map(lab) }</ul> }
 }
 
 /// What lecturers have to know before they use it.

@@ -115,3 +115,13 @@ test("single cards are found, ticked and kept in the link @phone", async ({ page
   await picking.getByRole("checkbox", { name: /CAP and consistency$/ }).first().uncheck();
   expect(new URL(page.url()).search).toMatch(/^\?topics=cap&cards=[a-z0-9-]+&without=[a-z0-9-]+$/);
 });
+
+test("a lecturer reads what a lab teaches, and goes from there to the hall's screen", async ({ page }) => {
+  await open(page, "teachers/");
+  const lab = page.locator(".halls li").filter({ hasText: "Quorums" });
+  await expect(lab).toContainText(/\d+ minutes/);
+  await lab.getByText("How many servers must answer").click();
+  for (const what of ["Aim:", "Students often believe:", "Ask:"]) await expect(lab.getByText(what)).toBeVisible();
+  await lab.getByRole("link").click();
+  await expect(page.locator("[data-hall=next]")).toBeInViewport();
+});

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use faultline_model::step::{Action, Step};
 use faultline_model::tick::Tick;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::acting::{act, set};
@@ -16,6 +17,7 @@ use super::report::report;
 use super::sheet::Sheet;
 use super::task::Task;
 use crate::browser;
+use crate::embed;
 use crate::experiment::live::{begin, phases, settled};
 use crate::kit::fields::{field_of, undo_keys};
 use crate::kit::session::Session;
@@ -29,6 +31,7 @@ use crate::ui::still::same;
 use crate::ui::take::{Copied, TAKE, take, trace_note};
 use crate::ui::text_field::Given;
 
+const BENCH_ID: &str = "living";
 const UNDO: &str = "Undo";
 const AGAIN: &str = "Start again";
 const STORY: &str = "Back to the story";
@@ -106,7 +109,7 @@ fn LivingLab<C: Living>(props: &Props<C>) -> Html {
         <div {class} onkeydown={undo_keys(session)}>
             { link_notes(&session.notes) }
             { trace_note(script.trace.as_deref(), || (*promised).clone().unwrap_or_default()) }
-            <div class="bench">
+            <div id={BENCH_ID} class="bench">
                 { sheet.view(tools(session, &turner)) }
                 <aside class="side">
                     { same(task, move |task| task.view(&turner, &show)) }
@@ -123,7 +126,16 @@ fn LivingLab<C: Living>(props: &Props<C>) -> Html {
 #[hook]
 fn use_arrival(comes_from_story: bool) {
     use_effect_with((), move |()| {
-        drop(loading::looks(loading::LIVING_LOOKS));
+        let looks = loading::looks(loading::LIVING_LOOKS);
+        // A phone has room for goal, picture, strip and control once the head of the site is out of the way.
+        if browser::is_narrow() && !embed::is_on() {
+            spawn_local(async {
+                if let Some(looks) = looks {
+                    let _ = looks.await;
+                }
+                browser::scroll_to(BENCH_ID);
+            });
+        }
         // The button that led here is gone. People who go by keyboard go on at the first thing that they can press.
         if comes_from_story {
             browser::focus_if_lost("[data-hand]");

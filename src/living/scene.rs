@@ -105,5 +105,6 @@ fn invite(things: &[Thing], board: &Board, (target, words): (Target, &'static st
         false if board.size.0 < 500.0 => "19",
         false => "16",
     };
-    html! { <text class="invite" x={draw::n(*x)} y={draw::n(y + below)} font-size={letters}>{ words }</text> }
+    let y = (y + below).min(board.size.1 - 3.0);
+    html! { <text class="invite" x={draw::n(*x)} y={draw::n(y)} font-size={letters}>{ words }</text> }
 }

@@ -141,8 +141,12 @@ test("each question and each challenge of a lab can be shown to a hall", async (
   await expect(page.locator(".challenge.shown li").first()).toBeInViewport({ ratio: 1 });
 });
 
-test("people who go on writing can be shown to a hall", async ({ page }) => {
+test("people who go on writing fill the screen of a hall", async ({ page }) => {
   await open(page, "labs/quorum/?live=on&present=on");
-  await expect(page.locator(".living .people-picture").first()).toBeInViewport({ ratio: 1 });
+  const picture = page.locator(".living .people-picture");
+  await expect(picture).toBeInViewport({ ratio: 1 });
+  await expect.poll(async () => (await picture.boundingBox()).width).toBeGreaterThan(page.viewportSize().width * 0.6);
   await expect(page.locator(".living .strip")).toBeInViewport({ ratio: 1 });
+  await page.getByRole("button", { name: "End (Escape)" }).click();
+  await expect(page.getByRole("banner")).toBeVisible();
 });

@@ -69,6 +69,21 @@ for (const [lab, { begin, press, mark }] of Object.entries(LABS)) {
     await page.goto(link);
     await expect.poll(() => marks(page)).toEqual(felt);
   });
+
+  test(`${lab} fits a phone, and is broken by keyboard where less motion is wanted`, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await visit(page, `labs/${lab}/?${begin}`);
+    for (const part of [".aim", ".pictures", ".paper", ".transport", ".rule :is(input, select)"]) {
+      await expect(page.locator(`.living-lab ${part}`).first(), part).toBeInViewport({ ratio: 0.98 });
+    }
+    await hand(page, press).press("Enter");
+    await page.getByRole("button", { name: "Next second" }).focus();
+    await expect(async () => {
+      await page.keyboard.press("Enter");
+      expect(await living(page).locator(mark).count()).toBeGreaterThan(0);
+    }).toPass({ intervals: [30], timeout: 20_000 });
+  });
 }
 
 test("a press shows in the next frame, also after ten minutes", async ({ page }) => {
@@ -132,16 +147,6 @@ test("a host asks for it by a word", async ({ page }) => {
   await open(page, "labs/single_leader/?embed=1&live=on&acks=1");
   await expect(living(page)).toBeVisible();
   await expect(page.getByRole("slider", { name: "Followers that must confirm a write" })).toHaveValue("1");
-});
-
-test("a phone shows picture, strip and control at once", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await open(page, "labs/quorum/?live=156ms&r=1&lat=6ms..7ms&timeout=24ms&do=");
-  for (const part of [".living .people-picture", ".living .paper", ".living .transport"]) {
-    const box = await page.locator(part).first().boundingBox();
-    expect(box.y, part).toBeGreaterThanOrEqual(0);
-    expect(box.y + box.height, part).toBeLessThanOrEqual(844);
-  }
 });
 
 test("a server that is touched in a story crashes, and people go on", async ({ page }) => {

@@ -12,7 +12,7 @@ use crate::route::Route;
 use crate::{browser, embed};
 
 /// How long a page stands before it fetches what the next one may need, in milliseconds.
-const IDLE_MS: u32 = 1_500;
+const IDLE_MS: u32 = 3_000;
 
 /// What has to be there before something is shown.
 #[derive(Debug, Clone, PartialEq)]

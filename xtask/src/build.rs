@@ -275,7 +275,7 @@ fn pack_words(site: &Path) -> Result<()> {
     for path in site::files(site)?.into_iter().filter(is_packed).map(|path| site.join(path)) {
         let step = || format!("cannot compress {}", path.display());
         let bytes = fs::read(&path).with_context(step)?;
-        fs::write(&path, gzip(&[bytes]).with_context(step)?).with_context(step)?;
+        fs::write(&path, gzip(&bytes)).with_context(step)?;
     }
     Ok(())
 }

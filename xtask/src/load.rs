@@ -6,7 +6,7 @@
 
 use crate::{
     check::normalised,
-    course, site,
+    course, single, site,
     sizes::{self, Size},
 };
 use anyhow::{Context, Result};
@@ -74,10 +74,10 @@ pub fn is_font(path: &str) -> bool {
     path.ends_with(".woff2")
 }
 
-/// The sizes of all files of a site, by path; packages are for course systems, and no visitor's page loads them.
+/// The sizes of all files of a site, by path; without downloads, which no visitor's page loads.
 pub fn sizes(site: &Path) -> Result<BTreeMap<String, Size>> {
     let mut files = site::files(site)?;
-    files.retain(|path| ![course::FOLDER, PREVIEWS].iter().any(|folder| path.starts_with(folder)));
+    files.retain(|path| ![course::FOLDER, PREVIEWS, single::FILE].iter().any(|folder| path.starts_with(folder)));
     let sizes = sizes::measure(site, &files)?;
     Ok(files.into_iter().zip(sizes).collect())
 }

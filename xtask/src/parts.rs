@@ -12,7 +12,7 @@ use crate::{
     offline,
     program::{FOLDER, MAIN},
     shell,
-    sizes::gzip,
+    sizes::{about_gzip, gzip},
 };
 use anyhow::{Context, Result, ensure};
 use std::{array::from_fn, collections::BTreeMap, fmt::Write as _, fs, path::Path};
@@ -65,7 +65,7 @@ pub fn pack(folder: &Path) -> Result<String> {
     }
     let list = read(LIST)?;
     let bytes = |module: &str| fs::read(folder.join(module)).with_context(|| format!("cannot read {module}"));
-    let (names, packs) = planned(&list, bytes, compressed(&[bytes(&MAIN.replace(FOLDER, ""))?]))?;
+    let (names, packs) = planned(&list, bytes, about_gzip(&bytes(&MAIN.replace(FOLDER, ""))?))?;
     let mut files: BTreeMap<&str, Vec<String>> = names.iter().map(|name| (*name, Vec::new())).collect();
     let mut merge = String::new();
     for (at, pack) in packs.iter().enumerate() {
@@ -109,14 +109,11 @@ fn planned(list: &str, bytes: impl Fn(&str) -> Result<Vec<u8>>, main: u64) -> Re
     };
     let packs: Vec<Pack> = parts_of.into_iter().map(pack).collect();
     let room: Vec<Option<u64>> = names.iter().map(|name| room(name, &names, main)).collect();
-    let size = |pack: &Pack| compressed(&pack.modules.iter().map(|module| &modules[&**module]).collect::<Vec<_>>());
+    let size = |pack: &Pack| {
+        about_gzip(&pack.modules.iter().map(|module| &modules[&**module][..]).collect::<Vec<_>>().concat())
+    };
     let packs = fitted(&packs, &room, size);
     Ok((names, packs))
-}
-
-/// The size of bytes behind each other, with gzip.
-fn compressed(parts: &[impl AsRef<[u8]>]) -> u64 {
-    gzip(parts).map_or(0, |bytes| bytes.len() as u64)
 }
 
 /// How many bytes with gzip a part may load, so that its pages keep within their limits; none for a part that comes
@@ -216,8 +213,7 @@ fn merged(packs: Vec<Pack>, weights: &[u64]) -> Vec<Pack> {
 /// Compresses a file in its place.
 fn compress(path: &Path) -> Result<()> {
     fs::read(path)
-        .and_then(|bytes| gzip(&[bytes]))
-        .and_then(|packed| fs::write(path, packed))
+        .and_then(|bytes| fs::write(path, gzip(&bytes)))
         .with_context(|| format!("cannot compress {}", path.display()))
 }
 

@@ -184,7 +184,7 @@ fn page(plan: &Plan, script: &str, read: &dyn Fn(&str) -> Result<Vec<u8>>) -> Re
     let packed = plan.packed.iter().map(|path| (name_of(path), path.clone()));
     let servers = plan.beside.iter().map(|folder| (SERVERS, format!("{folder}faultline_bg.wasm")));
     for (name, path) in packed.chain(servers) {
-        let bytes = base64(&gzip(&[read(&path)?])?);
+        let bytes = base64(&gzip(&read(&path)?));
         page += &format!("<script type=\"text/plain\" data-file=\"{name}\">{bytes}</script>\n");
     }
     // What boot.js reads off the script that starts it elsewhere.
@@ -344,7 +344,7 @@ mod tests {
     fn equal_sites_give_equal_bytes_and_what_is_packed_comes_out_again() {
         let made = || page(&plan(), "go();", &file).expect("a page");
         assert_eq!(made(), made());
-        let packed = gzip(&[b"some words, some words, some words"]).expect("packed");
+        let packed = gzip(b"some words, some words, some words");
         assert_eq!(packed[..10], [0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 2, 255], "no time, no name, no system");
         let mut out = Vec::new();
         std::io::Read::read_to_end(&mut flate2::read::GzDecoder::new(&packed[..]), &mut out).expect("unpacked");

@@ -5,7 +5,7 @@
 
 use crate::shell;
 use anyhow::{Context, Result, bail};
-use flate2::{Compression, write::GzEncoder};
+use libdeflater::{CompressionLvl, Compressor};
 use std::{fmt::Write as _, io::Write as _, iter::Sum, path::Path, process::Stdio};
 
 /// Bytes of a file or of several.
@@ -58,11 +58,22 @@ pub fn kilobytes(bytes: u64) -> String {
     format!("{:.1} kB", bytes as f64 / 1000.0)
 }
 
-/// These bytes behind each other, compressed without a name and a time.
-pub fn gzip(parts: &[impl AsRef<[u8]>]) -> std::io::Result<Vec<u8>> {
-    let mut packer = GzEncoder::new(Vec::new(), Compression::best());
-    parts.iter().try_for_each(|part| packer.write_all(part.as_ref()))?;
-    packer.finish()
+/// These bytes compressed as tightly as it goes, without a name and a time.
+pub fn gzip(bytes: &[u8]) -> Vec<u8> {
+    packed(bytes, CompressionLvl::best())
+}
+
+/// About how many bytes [`gzip`] makes of these, in a tenth of its time.
+pub fn about_gzip(bytes: &[u8]) -> u64 {
+    packed(bytes, CompressionLvl::default()).len() as u64
+}
+
+fn packed(bytes: &[u8], level: CompressionLvl) -> Vec<u8> {
+    let mut packer = Compressor::new(level);
+    let mut packed = vec![0; packer.gzip_compress_bound(bytes.len())];
+    let len = packer.gzip_compress(bytes, &mut packed).expect("there is as much room as it asked for");
+    packed.truncate(len);
+    packed
 }
 
 fn parse(text: &str) -> Vec<Size> {

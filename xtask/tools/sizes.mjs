@@ -4,5 +4,7 @@ import { brotliCompressSync, gzipSync } from "node:zlib";
 
 for (const path of readFileSync(0, "utf8").split("\n").filter(Boolean)) {
   const bytes = readFileSync(path);
-  console.log(bytes.length, gzipSync(bytes, { level: 9 }).length, brotliCompressSync(bytes).length);
+  // Many hosts compress no file of a type that they do not know, so such a file counts as it is.
+  if (path.endsWith(".bin")) console.log(bytes.length, bytes.length, bytes.length);
+  else console.log(bytes.length, gzipSync(bytes, { level: 9 }).length, brotliCompressSync(bytes).length);
 }

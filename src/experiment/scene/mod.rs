@@ -99,7 +99,7 @@ fn pictured(
     }
 }
 
-fn staged(pictures: Html, timeline: Html, on_break: Callback<()>, tools: Html) -> Html {
+fn staged([pictures, under]: [Html; 2], timeline: Html, on_break: Callback<()>, tools: Html) -> Html {
     html! {
         <>
             { pictures }
@@ -110,6 +110,7 @@ fn staged(pictures: Html, timeline: Html, on_break: Callback<()>, tools: Html) -
                 </p>
                 { tools }
             </div>
+            { under }
         </>
     }
 }
@@ -125,12 +126,14 @@ impl<C: Scripted> Scene<C> {
         self.story.is_told(self.config())
     }
 
-    /// The page. A lab puts its pictures on the stage, and gets what moves them, and the story.
+    /// The page. A lab puts its pictures on the stage, and gets what moves them, and the story. What it has
+    /// `under` them stays on the stage, where a lecture hall sees it.
     pub fn view(&self, page: Page) -> Html {
         let timeline = timeline(&self.playhead, &films(&self.systems));
         let page = Page {
             fingerprint: Some(&|| fingerprint(&self.systems)),
-            stage: staged(page.stage, timeline, self.begin_to_break(), self.tools()),
+            stage: staged([page.stage, page.under], timeline, self.begin_to_break(), self.tools()),
+            under: Html::default(),
             story: self.story.view(&self.session, Some(&self.playhead), self.begin_to_play()),
             ..page
         };

@@ -86,7 +86,8 @@ pub fn CacheLab() -> Html {
             { work::bar(&work.progress, &WORK) }
         </>
     };
-    let controls = html! { <>{ once_running(|| chosen(&session)) }{ outcome(&shown, &done, &playhead) }</> };
+    let result = if is_counted && !work.is_settled { status(words::SO_FAR) } else { outcome(&shown, &done, &playhead) };
+    let controls = html! { <>{ once_running(|| chosen(&session)) }{ result }</> };
     let page = Page {
         fingerprint: Some(&|| done.run.fingerprint()),
         is_behind: !work.is_settled,

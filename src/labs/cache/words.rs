@@ -44,6 +44,7 @@ pub const STAGE: &str = "Readers, cache and database";
 pub const BY_SIZE: &str = "Hits by size";
 pub const FIGURES: &str = "In numbers";
 pub const EXPIRY: &str = "Entries that expire";
+pub const SO_FAR: &str = "These are the first requests only. Some rules are still learning, so the order may change.";
 pub const WORKING: &str = "Asking the cache a million times …";
 pub const STOPPED: &str = "Stopped. The picture belongs to the settings before.";
 pub const STOP: &str = "Stop";

@@ -144,10 +144,10 @@ pub fn heading(side: Side) -> &'static str {
 /// Which systems run side by side, for the list.
 pub fn show(show: Show) -> &'static str {
     match show {
-        Show::Both => "CP and AP",
-        Show::Only(Side::Cp) => "only CP",
+        Show::Both => "one refuses, one always answers",
+        Show::Only(Side::Cp) => "the one that refuses (CP)",
         Show::Only(Side::Ca) => "only “CA”",
-        Show::Only(_) => "only AP",
+        Show::Only(_) => "the one that always answers (AP)",
         Show::Levels => "weak, eventual, strong",
     }
 }

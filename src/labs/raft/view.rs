@@ -49,12 +49,12 @@ fn Staged(Visit { session }: &Visit<RaftConfig>) -> Html {
     let scene = use_scene(session, systems);
     let (deeds, promises) = (use_later(&DEEDS), use_later(&PROMISES));
     let (trials, drawers) = (use_later(&TRIALS), use_later(&DRAWERS));
-    let pictures = html! { <>{ stage(&scene, deeds.of(&scene)) }{ trials.of(&scene) }</> };
     let chosen = scene.still("beside", |scene| fields(&scene.session, "rules", RULES));
     scene.view(Page {
         class: "simulated raft",
         names: [words::STAGE, words::RULES],
-        stage: pictures,
+        stage: stage(&scene, deeds.of(&scene)),
+        under: trials.of(&scene),
         controls: html! { <>{ chosen }{ promises.of(&scene) }</> },
         below: drawers.of(&scene),
         ..Page::default()

@@ -27,7 +27,7 @@ test("a student sees a third of the requests fail, and what busy pods cost", asy
   await expect(story).toContainText("New pods come five minutes later.", { timeout: 15_000 });
   await expect(verdicts).toBeVisible();
   await button("Make the pods 80 % busy").click();
-  await expect(story).toContainText("One request in six fails", { timeout: 15_000 });
+  await expect(story).toContainText("one request in six fails", { timeout: 15_000 });
   await page.getByLabel("How busy each pod is").press("ArrowLeft");
   await expect.poll(() => parameter(page, "busy")).toBe("75");
 });

@@ -46,6 +46,7 @@ pub struct PictureQuery {
 
 /// The outcome of a scenario, in sentences: what can be copied, and what the evidence of cards and presets is held
 /// against.
+#[derive(Clone)]
 pub struct Report {
     pub text: String,
     /// A short name of the whole trace: equal traces have equal fingerprints.

@@ -9,6 +9,7 @@ use faultline::labs::{self, EXHIBITS, KNOBS};
 use faultline::link::{QUERY_MAX, from_readable};
 
 use crate::project;
+use crate::reports;
 
 fn read(path: &str) -> String {
     fs::read_to_string(project::root().join(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
@@ -133,7 +134,7 @@ fn a_locked_setting_survives_every_other_state_of_its_lab() {
                 if pair(&(exhibit.canonical)(&held), key) == pair(before, key) {
                     n_held += 1;
                 } else {
-                    assert!(!(exhibit.report)(&held).notes.is_empty(), "{}: {key} in {held}", exhibit.lab.id);
+                    assert!(!reports::report(exhibit, &held).notes.is_empty(), "{}: {key} in {held}", exhibit.lab.id);
                 }
             }
         }

@@ -13,6 +13,7 @@ use faultline::site::{Location, Root};
 use faultline_content::files::{Story, StoryStep};
 use faultline_content::words::Words;
 
+use crate::reports;
 use crate::{markup, project};
 
 /// A claim and where it is made, such as ``content/reliability/cards.toml, `nines-of-995` ``.
@@ -139,7 +140,7 @@ fn exhibit(id: &str) -> &'static Exhibit {
 
 /// The report of an author's query.
 fn report(lab_id: &str, scenario: &str) -> Report {
-    (exhibit(lab_id).report)(&link::from_readable(scenario))
+    reports::report(exhibit(lab_id), &link::from_readable(scenario))
 }
 
 /// What of a claim does not hold.

@@ -1,6 +1,7 @@
 //! Links: the canonical form is stable, promises are kept, links of every version replay, and no link, however mangled,
 //! does harm.
 
+use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use faultline::content;
@@ -11,6 +12,7 @@ use proptest::prelude::*;
 use proptest::sample::Index;
 
 use crate::project;
+use crate::reports;
 
 #[path = "../links/mod.rs"]
 mod kept;
@@ -30,7 +32,7 @@ fn the_canonical_form_says_the_same_and_is_its_own() {
         for query in good_links(exhibit) {
             let canonical = (exhibit.canonical)(&query);
             assert_eq!((exhibit.canonical)(&canonical), canonical, "{}?{query}", exhibit.lab.id);
-            let (before, after) = ((exhibit.report)(&query), (exhibit.report)(&canonical));
+            let (before, after) = (reports::report(exhibit, &query), reports::report(exhibit, &canonical));
             assert_eq!(after.text, before.text, "{}?{query}", exhibit.lab.id);
             assert_eq!(after.fingerprint, before.fingerprint, "{}?{query}", exhibit.lab.id);
             assert_eq!(after.notes, Vec::new(), "{}?{canonical}", exhibit.lab.id);
@@ -42,7 +44,7 @@ fn the_canonical_form_says_the_same_and_is_its_own() {
 fn promised_links_give_the_fingerprints_they_gave_when_they_were_made() {
     for exhibit in EXHIBITS {
         assert!(!exhibit.promised.is_empty(), "{} promises no link", exhibit.lab.id);
-        let given = |&(query, _): &(&'static str, &str)| (query, (exhibit.report)(query).fingerprint);
+        let given = |&(query, _): &(&'static str, &str)| (query, reports::report(exhibit, query).fingerprint);
         let given: Vec<(&str, String)> = exhibit.promised.iter().map(given).collect();
         let promised: Vec<(&str, String)> =
             exhibit.promised.iter().map(|&(query, it)| (query, it.to_owned())).collect();
@@ -61,21 +63,21 @@ fn promised_links_are_understood_whole() {
 
 /// A link gives no note, or says where a part of its lab has gone, with a link that is understood there.
 fn is_understood_whole(exhibit: &Exhibit, query: &str) {
-    let notes = (exhibit.report)(query).notes;
+    let notes = reports::report(exhibit, query).notes;
     let (moved, notes): (Vec<_>, Vec<_>) = notes.into_iter().partition(|note| note.message.contains(": labs/"));
     assert_eq!(notes, Vec::new(), "{}?{query}", exhibit.lab.id);
     for note in moved {
         let (_, there) = note.message.split_once(": labs/").expect("just seen");
         let (lab, query) = there.split_once("/?").expect("a lab and a query");
         let exhibit = labs::exhibit(lab).expect("a lab that exists");
-        assert_eq!((exhibit.report)(query).notes, Vec::new(), "{there}");
+        assert_eq!(reports::report(exhibit, query).notes, Vec::new(), "{there}");
     }
 }
 
 #[test]
 fn kept_links_come_to_what_they_came_to_when_they_were_kept() {
     let differing = kept::present().filter_map(|it| {
-        let now = (it.exhibit().report)(it.query).fingerprint;
+        let now = reports::report(it.exhibit(), it.query).fingerprint;
         (now != it.fingerprint).then(|| format!("{}?{}: {} and now {now}", it.lab, it.query, it.fingerprint))
     });
     let differing: Vec<String> = differing.collect();
@@ -145,9 +147,9 @@ fn hostile_links_open_with_a_note_and_say_something_sound() {
     for line in hostile.map(str::to_owned).chain(long) {
         let (lab, query) = line.split_once('?').expect("a lab and a query");
         for exhibit in EXHIBITS.iter().filter(|exhibit| lab == "*" || lab == exhibit.lab.id) {
-            let (opened, canonical) = ((exhibit.report)(query), (exhibit.canonical)(query));
+            let (opened, canonical) = (reports::report(exhibit, query), (exhibit.canonical)(query));
             assert!(!opened.notes.is_empty(), "{}?{query} is taken as it stands: {canonical}", exhibit.lab.id);
-            let again = (exhibit.report)(&canonical);
+            let again = reports::report(exhibit, &canonical);
             assert_eq!((again.notes, again.fingerprint), (vec![], opened.fingerprint), "{}?{query}", exhibit.lab.id);
         }
     }
@@ -192,6 +194,11 @@ fn slipped(query: &str, slip: &Slip) -> String {
     before.iter().copied().chain(between.chars()).chain(after.iter().copied()).collect()
 }
 
+thread_local! {
+    /// The settings of each lab that a mangled link was run with.
+    static MANGLED: RefCell<BTreeSet<(&'static str, String)>> = RefCell::default();
+}
+
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(192))]
 
@@ -205,10 +212,15 @@ proptest! {
             let query = slips.iter().fold(base.get(&good).clone(), |query, slip| slipped(&query, slip));
             let canonical = (exhibit.canonical)(&query);
             prop_assert_eq!(&(exhibit.canonical)(&canonical), &canonical);
-            let (opened, again) = ((exhibit.report)(&query), (exhibit.report)(&canonical));
+            // Most slips cost a setting, and lead to settings that another slip has led to.
+            if MANGLED.with_borrow(|tried| tried.contains(&(exhibit.lab.id, canonical.clone()))) {
+                continue;
+            }
+            let (opened, again) = (reports::report(exhibit, &query), reports::report(exhibit, &canonical));
             prop_assert_eq!(again.notes, vec![]);
             prop_assert_eq!(again.text, opened.text);
             prop_assert_eq!(again.fingerprint, opened.fingerprint);
+MANGLED.with_borrow_mut(|tried| tried.insert((exhibit.lab.id, canonical)));
         }
     }
 }

@@ -17,6 +17,7 @@ mod pages;
 mod parity;
 mod pictures;
 mod project;
+mod reports;
 mod syllabus;
 mod tidy;
 mod verdicts;

@@ -17,6 +17,7 @@ use faultline_script::ladder;
 
 use crate::markup::{self, Element};
 use crate::project::{self, TemporaryFolder};
+use crate::reports;
 
 struct Page {
     /// From the site's root: `topics/reliability/index.html`.
@@ -240,8 +241,8 @@ fn every_link_to_a_lab_is_understood_by_it() {
             let id = path.trim_end_matches('/').rsplit_once("labs/")?.1;
             Some((labs::exhibit(id)?, query))
         });
-        let notes =
-            to_labs.flat_map(|(lab, query)| (lab.report)(query).notes.into_iter().map(move |note| (query, note)));
+        let notes = to_labs
+            .flat_map(|(lab, query)| reports::report(lab, query).notes.into_iter().map(move |note| (query, note)));
         notes.map(|(query, note)| format!("{query}: {note}")).collect()
     });
 }

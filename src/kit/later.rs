@@ -127,3 +127,26 @@ pub fn use_later<T: 'static>(later: &'static Later<T>) -> Coming<T> {
     let loading = use_fetching((), later.here.get().is_some(), later.fetch);
     Coming { view: later.here.get().copied(), loading }
 }
+
+/// A part that is there at once.
+#[cfg(not(feature = "split"))]
+#[hook]
+pub fn use_ahead<T: 'static>(later: &'static Later<T>, _is_needed: bool) -> Coming<T> {
+    use_later(later)
+}
+
+/// Fetches a part once it is needed, or ahead of that when the page has stood for a moment.
+#[cfg(feature = "split")]
+#[hook]
+pub fn use_ahead<T: 'static>(later: &'static Later<T>, is_needed: bool) -> Coming<T> {
+    /// Until then the rest of the page arrives, and its story begins to play.
+    const AHEAD_MS: u32 = 2_000;
+    use_effect_with((), move |()| {
+        // If it does not come, it is asked for again when it is needed.
+        let fetch = move || yew::platform::spawn_local(async { drop((later.fetch)().await) });
+        let timer = gloo::timers::callback::Timeout::new(AHEAD_MS, fetch);
+        move || drop(timer)
+    });
+    let loading = use_fetching(is_needed, !is_needed || later.here.get().is_some(), later.fetch);
+    Coming { view: later.here.get().copied(), loading }
+}

@@ -30,16 +30,20 @@ const CONTRACT: [&str; 3] = [
     "initSync(undefined, undefined)",
 ];
 /// What another request is worth, in bytes before compression.
-const REQUEST: u64 = 1_800;
+const REQUEST: u64 = 2_500;
 /// What a page loads beside the program, with gzip and without its texts: HTML, style sheet, scripts.
 const BESIDE: u64 = 37_500;
 /// The texts of the pages that show many, by their part of the program.
 const TEXTS: [(&str, u64); 2] = [("reading", 29_500), ("studying", 22_000)];
 /// How often the weights are put right.
-const ROUNDS: usize = 60;
+const ROUNDS: usize = 12;
 /// The weight of a byte that a page loads without need: at first, at least, at most, and where nobody waits for the
 /// part.
-const WEIGHTS: [u64; 4] = [1_000, 50, 10_000_000, 300];
+const WEIGHTS: [u64; 4] = [1_000, 1_000, 10_000, 150];
+/// What is left of modules once they are merged and packed tightly, in percent of what they weigh behind each other.
+const MERGED_PERCENT: u64 = 93;
+/// Parts of a lab by how their names end, each with one that is always there before it.
+const AFTER: [(&str, &str); 3] = [("_below", ""), ("_living", ""), ("_search", "_below")];
 
 /// Parts of the program, a bit for each.
 type Set = u128;
@@ -69,7 +73,7 @@ pub fn pack(folder: &Path) -> Result<String> {
     let mut files: BTreeMap<&str, Vec<String>> = names.iter().map(|name| (*name, Vec::new())).collect();
     let mut merge = String::new();
     for (at, pack) in packs.iter().enumerate() {
-        let own = (pack.parts.count_ones() == 1).then(|| names[pack.parts.trailing_zeros() as usize]);
+        let own = (0..names.len()).find(|bit| with_followers(1 << bit, &names) == pack.parts).map(|bit| names[bit]);
         let mut parts = names.iter().enumerate().filter(|(bit, _)| pack.parts & 1 << bit != 0);
         let kind = if parts.all(|(_, name)| offline::is_later_part(name)) { offline::SHARED_LATER } else { "shared_" };
         let file = own.map_or_else(|| format!("{kind}{at}.bin"), |name| format!("{name}.bin"));
@@ -105,15 +109,30 @@ fn planned(list: &str, bytes: impl Fn(&str) -> Result<Vec<u8>>, main: u64) -> Re
         parts_of.keys().map(|module| Ok((*module, bytes(module)?))).collect::<Result<_>>()?;
     let pack = |(module, parts): (&str, Set)| {
         let bytes = modules[module].len() as u64;
-        Pack { parts, modules: vec![module.to_string()], bytes }
+        Pack { parts: with_followers(parts, &names), modules: vec![module.to_string()], bytes }
     };
     let packs: Vec<Pack> = parts_of.into_iter().map(pack).collect();
     let room: Vec<Option<u64>> = names.iter().map(|name| room(name, &names, main)).collect();
     let size = |pack: &Pack| {
         about_gzip(&pack.modules.iter().map(|module| &modules[&**module][..]).collect::<Vec<_>>().concat())
+            * MERGED_PERCENT
+            / 100
     };
-    let packs = fitted(&packs, &room, size);
+    // What a first visit keeps for times without a network takes nothing along of what it does not keep.
+    let kept = (0..names.len()).filter(|bit| !offline::is_later_part(names[*bit])).fold(0, |all, bit| all | 1 << bit);
+    let packs = fitted(&packs, &room, kept, size);
     Ok((names, packs))
+}
+
+/// These parts, and those that come only after one of them: a module that is there costs them nothing.
+fn with_followers(mut parts: Set, names: &[&str]) -> Set {
+    for (end, before) in AFTER {
+        for (bit, lab) in names.iter().enumerate().filter_map(|(bit, name)| Some((bit, name.strip_suffix(end)?))) {
+            let first = names.iter().position(|name| name.strip_prefix(lab) == Some(before));
+            parts |= first.map_or(0, |first| (parts >> first & 1) << bit);
+        }
+    }
+    parts
 }
 
 /// How many bytes with gzip a part may load, so that its pages keep within their limits; none for a part that comes
@@ -131,13 +150,15 @@ fn room(name: &str, names: &[&str], main: u64) -> Option<u64> {
 }
 
 /// Merges packs so that parts exceed their rooms by as little as can be. What a part loads without need has
-/// a weight, which grows with each round in which the part is too full, and falls where there is room.
-fn fitted(packs: &[Pack], room: &[Option<u64>], size: impl Fn(&Pack) -> u64) -> Vec<Pack> {
+/// a weight, which grows with each round in which the part is too full, and falls where there is room. Packs that
+/// a `kept` part needs stay apart from the others.
+fn fitted(packs: &[Pack], room: &[Option<u64>], kept: Set, size: impl Fn(&Pack) -> u64) -> Vec<Pack> {
     let [first, least, most, late] = WEIGHTS;
     let mut weights: Vec<u64> = room.iter().map(|room| if room.is_some() { first } else { late }).collect();
     let mut best: Option<(u64, Vec<Pack>)> = None;
     for _ in 0..ROUNDS {
-        let found = merged(packs.to_vec(), &weights);
+        let (at_once, later) = packs.iter().cloned().partition(|pack| pack.parts & kept != 0);
+        let found = [merged(at_once, &weights), merged(later, &weights)].concat();
         let sizes: Vec<u64> = found.iter().map(&size).collect();
         let load = |part: usize| -> u64 {
             let own = found.iter().zip(&sizes).filter(|(pack, _)| pack.parts >> part & 1 == 1);
@@ -148,8 +169,9 @@ fn fitted(packs: &[Pack], room: &[Option<u64>], size: impl Fn(&Pack) -> u64) -> 
             let Some(room) = room else { continue };
             let permille = load(part) * 1_000 / room;
             excess += permille.saturating_sub(1_000).pow(2);
-            // A part that is full by a hundredth more than its room weighs a seventh more.
-            let factor = (1_000 + 14 * permille).saturating_sub(14_000).clamp(600, 1_800);
+            // Each hundredth above its room makes a part weigh a seventh more, but a third at least: rounds are few.
+            let least_factor = if permille > 1_000 { 1_333 } else { 600 };
+            let factor = (1_000 + 14 * permille).saturating_sub(14_000).clamp(least_factor, 1_800);
             weights[part] = (weights[part] * factor / 1_000).clamp(least, most);
         }
         if best.as_ref().is_none_or(|(least, _)| excess < *least) {
@@ -253,13 +275,19 @@ mod tests {
     }
 
     #[test]
+    fn what_a_lab_has_loaded_is_there_for_its_later_parts_but_not_for_a_lesson() {
+        let names = ["cap", "cap_below", "cap_picture", "cap_search", "raft_below"];
+        assert_eq!([0b1, 0b10, 0b100].map(|parts| with_followers(parts, &names)), [0b1011, 0b1010, 0b100]);
+    }
+
+    #[test]
     fn a_part_that_is_nearly_full_loads_less_without_need() {
         let packs =
             [pack(0b001, 400_000), pack(0b010, 50_000), pack(0b011, 1_000), pack(0b111, 2_500), pack(0b100, 900)];
         let load = |packs: &[Pack], part: u32| -> u64 {
             packs.iter().filter(|pack| pack.parts >> part & 1 == 1).map(|pack| pack.bytes).sum()
         };
-        let found = fitted(&packs, &[Some(403_500), Some(500_000), Some(500_000)], |pack| pack.bytes);
+        let found = fitted(&packs, &[Some(403_500), Some(500_000), Some(500_000)], Set::MAX, |pack| pack.bytes);
         assert_eq!(load(&found, 0), 403_500, "{found:?}");
         assert!(found.len() < packs.len(), "requests are spared where there is room: {found:?}");
     }

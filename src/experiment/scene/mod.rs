@@ -20,7 +20,7 @@ use super::words;
 use crate::content;
 use crate::kit::fields::session_tools;
 use crate::kit::frame::{Frame, Page, use_frame};
-use crate::kit::later::{Later, use_later};
+use crate::kit::later::{Later, use_ahead};
 use crate::kit::session::{Session, use_session};
 use crate::kit::story::{Story, use_played, use_story};
 use crate::ui::cluster::{Cluster, cluster, place_of_chosen};
@@ -41,7 +41,7 @@ pub struct Visit<C: Scripted> {
 #[hook]
 pub fn use_run<C: Scripted>(living: &'static Later<Session<C>>, stage: fn(Session<C>) -> Html) -> Html {
     let session = use_session::<C>();
-    let living = use_later(living);
+    let living = use_ahead(living, session.config.script().live.until.is_some());
     match session.config.script().live.until {
         Some(_) => living.of(&session),
         None => stage(session),

@@ -107,17 +107,19 @@ test("a lecturer stores everything beforehand, and every lab opens without a net
 });
 
 test("who comes back gets the parts that a first visit leaves out", async ({ page, host }) => {
-  const isKept = (name) =>
-    page.evaluate(async (name) => {
+  const html = await (await page.request.get(`${host.address}teachers/`)).text();
+  const parts = html.match(/program-\w+\/\w+\.bin/g);
+  const areKept = () =>
+    page.evaluate(async (parts) => {
       const stores = await Promise.all((await caches.keys()).map((key) => caches.open(key)));
       const requests = (await Promise.all(stores.map((store) => store.keys()))).flat();
-      return requests.some((request) => request.url.endsWith(name));
-    }, name);
+      return parts.every((part) => requests.some((request) => request.url.endsWith(part)));
+    }, parts);
   await visit(page, host.address);
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => {}));
-  expect(await isKept("/teaching.bin")).toBe(false);
+  expect(await areKept()).toBe(false);
   await visit(page, host.address);
-  await expect.poll(() => isKept("/teaching.bin")).toBe(true);
+  await expect.poll(areKept, { timeout: 20_000 }).toBe(true);
 });
 
 test("without a network a path without its slash finds the page, and a wrong one the page for it", async ({

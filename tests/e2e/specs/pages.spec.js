@@ -1,6 +1,7 @@
 // Every page by its address: it says what it is before the program runs and after, and can be read, seen and pressed.
 import { expect, open, ROUTES, test } from "../support/faultline.js";
 import { expectNoViolations, expectToFit, smallTargets } from "../support/look.js";
+import { translate } from "../support/translator.js";
 
 const PHONE = { width: 390, height: 844 };
 
@@ -8,10 +9,26 @@ const PHONE = { width: 390, height: 844 };
 const kindOf = (route) => (route.split("/").length > 2 ? route.split("/")[0] : route);
 const isFirst = (route, at) => ROUTES.findIndex((other) => kindOf(other) === kindOf(route)) === at;
 
+/** Once the browser has translated a page, its story goes on, and the page can be left. */
+async function expectToGoOnTranslated(page) {
+  await page.evaluate(translate);
+  const steps = page.locator(".lab .story-steps button");
+  if (await steps.count()) {
+    const opening = async () => (await page.locator(".story .say").innerText()).toUpperCase().slice(0, 40);
+    const first = await opening();
+    await steps.nth(2).click();
+    await expect.poll(opening).not.toBe(first);
+  }
+  // Some pages hide the head of the site.
+  await page.locator(".site-header a[href$='glossary/']").dispatchEvent("click");
+  await expect(page.locator("h1")).toHaveText(/glossary/i);
+  await expect(page.locator("#panic")).toHaveCount(0);
+}
+
 for (const [at, route] of ROUTES.entries()) {
   const tag = isFirst(route, at) ? ["@phone"] : [];
   // One visit for all of it: opening a page is what takes the time.
-  test(`/${route} opens by its address, has no violation, and fits`, { tag }, async ({ page }) => {
+  test(`/${route} opens by its address, has no violation, fits, and can be translated`, { tag }, async ({ page }) => {
     const file = await (await page.request.get(route)).text();
     await open(page, route);
     const prerendered = await page.evaluate((file) => {
@@ -26,8 +43,9 @@ for (const [at, route] of ROUTES.entries()) {
     await page.setViewportSize(PHONE);
     await expect.poll(() => smallTargets(page)).toEqual([]);
     await expectToFit(page);
-    if (route.startsWith("labs/")) return; // axe sees all that a lab offers in a11y.spec.js
     await page.setViewportSize(screen);
-    await expectNoViolations(page);
+    // Axe sees all that a lab offers in a11y.spec.js.
+    if (!route.startsWith("labs/")) await expectNoViolations(page);
+    await expectToGoOnTranslated(page);
   });
 }

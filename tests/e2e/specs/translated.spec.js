@@ -1,4 +1,5 @@
 // A page that the reader's browser translates goes on saying what happens.
+// pages.spec.js walks through all pages with the same translator.
 import { expect, open, test } from "../support/faultline.js";
 import { translate } from "../support/translator.js";
 

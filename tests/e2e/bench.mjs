@@ -6,6 +6,8 @@
 //   node bench.mjs call <name> <wasm file>   the quickest of some calls of the exported `main`
 //   node bench.mjs slide <name> <address>    from a step of the quorum lab's sliders to the next paint
 //   node bench.mjs timeout <name> <address>  the same for the slider of the CAP lab
+//   node bench.mjs control <name> <address>  the same for the first slider or list beside the picture of any lab
+//   node bench.mjs search <name> <address>   until a run is found that loses a write, and frames a second meanwhile
 //   node bench.mjs play <name> <address>     frames while the quorum lab plays a run: per second, share of late ones in
 //                                            percent, messages in flight
 //   node bench.mjs live <name> <address>     the quorum lab in which people go on: from a press on a server to the next
@@ -160,7 +162,7 @@ function moved(page, path, heading) {
         dispatchEvent(new PopStateEvent("popstate"));
       }
       const isThere = () =>
-        document.querySelector("h1")?.textContent === heading && document.querySelector(".transport .play");
+        document.querySelector("h1 .name")?.textContent === heading && document.querySelector(".transport .play");
       while (!isThere()) await new Promise((resolve) => requestAnimationFrame(resolve));
       return performance.now() - start;
     },
@@ -300,6 +302,62 @@ async function timeouts() {
     console.log(`${name}-${slowdown}x ${median(times)}`);
     console.log(`${name}-${slowdown}x-worst ${Math.max(...times)}`);
   }
+}
+
+/** A page that has fetched all that it wants. */
+async function settled(address) {
+  const page = await browser.newPage({ serviceWorkers: "block", viewport: { width: 1280, height: 800 } });
+  await page.goto(address);
+  await page.waitForSelector(".drawers");
+  await page.waitForTimeout(REST_MS);
+  return page;
+}
+
+/** In the page: moves a slider or a list to and fro as `slide` does; gives how long each step took until it was painted. */
+async function toAndFro(control, [n, pause]) {
+  const key = control.options ? "selectedIndex" : "valueAsNumber";
+  const given = control[key];
+  const other = given > Number(control.min ?? 0) ? given - 1 : given + 1;
+  const times = [];
+  for (let step = 0; step < n; step += 1) {
+    await new Promise(requestAnimationFrame);
+    const start = performance.now();
+    control[key] = step % 2 ? given : other;
+    control.dispatchEvent(new Event(control.options ? "change" : "input", { bubbles: true }));
+    const channel = new MessageChannel();
+    channel.port2.postMessage(null);
+    await new Promise((resolve) => (channel.port1.onmessage = resolve));
+    times.push(performance.now() - start);
+    await new Promise((resolve) => setTimeout(resolve, pause));
+  }
+  return times;
+}
+
+async function control() {
+  const page = await settled(target);
+  const [sliders, lists] = [page.locator(".beside [type=range]"), page.locator(".beside select")];
+  const controls = (await sliders.count()) > 0 ? sliders : lists;
+  if ((await controls.count()) === 0) return;
+  for (const slowdown of SLOWDOWNS) {
+    await slow(page, slowdown);
+    const times = await controls.first().evaluate(toAndFro, [STEPS, PAUSE_MS]);
+    console.log(`${name}-${slowdown}x ${median(times)}`);
+    console.log(`${name}-${slowdown}x-worst ${Math.max(...times)}`);
+  }
+}
+
+async function search() {
+  const page = await settled(target);
+  await page.click(".promises-line > summary");
+  await page.locator(".verdicts > li", { hasText: /write is lost|write was lost/ }).locator(".find").click();
+  const [ms, n] = await page.evaluate(async () => {
+    const start = performance.now();
+    let n = 0;
+    for (; !document.querySelector(".found-run li"); n += 1) await new Promise(requestAnimationFrame);
+    return [performance.now() - start, n];
+  });
+  console.log(`${name} ${ms}`);
+  console.log(`${name}-frames ${(1000 * n) / ms}`);
 }
 
 async function play() {
@@ -520,6 +578,6 @@ async function course6() {
   site.server.close();
 }
 
-const measures = { load, move, call, slide: slides, timeout: timeouts, play, live, beside: besides };
+const measures = { load, move, call, slide: slides, timeout: timeouts, control, search, play, live, beside: besides };
 await { ...measures, frames: course6, deck: decks }[kind]();
 await browser.close();

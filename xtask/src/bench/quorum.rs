@@ -1,5 +1,5 @@
-//! How the labs on the simulator feel in Chromium: from a step of a slider to the next paint, in the quorum lab and the
-//! CAP lab, and frames while a run of the quorum lab plays.
+//! How the labs feel in Chromium: from a step of a control to the next paint, frames while a run of the quorum lab
+//! plays, and how long the longest search takes.
 //!
 //! All trials are drawn before, as they are some seconds after the page was opened. Each is measured as it is and on a
 //! processor slowed four times.
@@ -16,12 +16,17 @@ const FRAMES_BUDGET: f64 = 60.0;
 /// How many messages should be in flight while frames are counted.
 const FLYING_AIM: f64 = 100.0;
 
+/// The settings under which the search finds figure 8 of the Raft paper, and how many seconds that may take.
+const FIGURE_8: &str = "labs/raft/?own=off&do=0+write+c0+r0+x%3D1";
+const FIGURE_8_BUDGET_S: f64 = 5.0;
+
 /// Runs that go on: nine servers, and ten minutes of traffic.
 const LIVE: [(&str, &str); 2] =
     [("n=9&r=1&w=1&do=&live=160ms", "nine servers"), ("do=&live=6s", "after ten minutes of traffic")];
 
 /// All measurements of the labs in a built site.
 pub fn rows(dist: PathBuf) -> Result<Vec<Row>> {
+    let pages = crate::site::files(&dist.join("labs"))?;
     let site = serve::serve_folder(dist)?;
     let lab = format!("{site}labs/quorum/");
     let mut rows = Vec::new();
@@ -40,7 +45,25 @@ pub fn rows(dist: PathBuf) -> Result<Vec<Row>> {
     }
     let frames = in_chromium(&["play", "play", &format!("{lab}?{}", busy_link())])?;
     rows.extend(frame_rows(&frames)?);
+    for lab in pages.iter().filter_map(|page| page.strip_suffix("/index.html")) {
+        let times = in_chromium(&["control", "control", &format!("{site}labs/{lab}/")])?;
+        // Not every lab has a slider or a list beside its picture.
+        if !times.is_empty() {
+            rows.extend(step_rows(&format!("lab {lab}: its first control"), "control", &times)?);
+        }
+    }
+    rows.push(search_row(&in_chromium(&["search", "search", &format!("{site}{FIGURE_8}")])?)?);
     Ok(rows)
+}
+
+fn search_row(numbers: &BTreeMap<String, f64>) -> Result<Row> {
+    let (seconds, frames) = (number(numbers, "search")? / 1_000.0, number(numbers, "search-frames")?);
+    Ok(Row {
+        what: "Raft lab: the search for figure 8".into(),
+        value: format!("{seconds:.1} s, at {frames:.0} frames a second"),
+        against: format!("budget {FIGURE_8_BUDGET_S} s"),
+        ratio: seconds / FIGURE_8_BUDGET_S,
+    })
 }
 
 fn number(numbers: &BTreeMap<String, f64>, name: &str) -> Result<f64> {

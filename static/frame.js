@@ -56,6 +56,8 @@
 
   /** The page's own query as it stands now. */
   let query = ownQuery(location.search);
+  /** Whether another page is on its way, which will have the result. */
+  let isLeaving = false;
   /** The keys that are locked, and the labels of their controls. */
   let locked = [];
   let lockedLabels = [];
@@ -77,7 +79,7 @@
       tell("error", { message: `this page speaks version ${VERSION} of the messages` });
     } else if (data.type === "set" && typeof data.query === "string" && data.query.length <= QUERY_MAX) {
       set(ownQuery(data.query));
-    } else if (data.type === "ask" && data.what === "result") {
+    } else if (data.type === "ask" && data.what === "result" && !isLeaving) {
       settled().then(tellResult, (error) => tell("error", { message: error.message }));
     }
   });
@@ -103,16 +105,21 @@
     return url;
   }
 
+  function leave(url) {
+    isLeaving = true;
+    location.replace(url);
+  }
+
   /** Opens a state. What is locked keeps what its link says, so another value of that is another link. */
   function set(own) {
     if (own === query) return;
     const [now, next] = [query, own].map((text) => new URLSearchParams(text));
     const url = addressOf(own);
-    if (locked.some((key) => now.get(key) !== next.get(key))) return location.replace(url);
+    if (locked.some((key) => now.get(key) !== next.get(key))) return leave(url);
     try {
       replaceState(history.state, "", url);
     } catch {
-      return location.replace(url); // a frame without an origin may not write its address
+      return leave(url); // a frame without an origin may not write its address
     }
     query = ownQuery(location.search); // as the address writes it
     dispatchEvent(new PopStateEvent("popstate", { state: history.state }));

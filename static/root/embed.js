@@ -23,6 +23,7 @@
   const script = document.currentScript ?? document.querySelector('[src*="embed.js"]');
   const site = new URL(script.src);
   const make = (tag) => document.createElement(tag);
+  const pairs = (query) => new URLSearchParams(query);
 
   const look = new CSSStyleSheet();
   look.replaceSync(
@@ -36,7 +37,6 @@
 
   class FaultlineLab extends HTMLElement {
     #shadow = this.attachShadow({ mode: "open" });
-    #changes = new MutationObserver(() => this.#follow());
     #frame;
     #origin;
     #timer;
@@ -44,6 +44,8 @@
     #address;
     #query;
     #isReady;
+    /** Who waits for a result. A frame that loads, as it does when a locked setting changes, hears nothing. */
+    #asking = [];
 
     connectedCallback() {
       this.#shadow.adoptedStyleSheets = [look];
@@ -60,16 +62,14 @@
 
     /** Opens a state of the page: a query such as `n=3&w=2`, or an object of its settings. */
     set(query) {
-      this.#query = `${new URLSearchParams(query)}`;
+      this.#query = `${pairs(query)}`;
       if (this.#isReady) this.#post({ type: "set", query: this.#query });
     }
 
     /** Asks what came of the present run: a promise of the query, the fingerprint and the report. */
     ask() {
       this.#post({ type: "ask", what: "result" });
-      return new Promise((resolve) =>
-        this.addEventListener("result", (event) => resolve(event.detail), { once: true }),
-      );
+      return new Promise((resolve) => this.#asking.push(resolve));
     }
 
     /** Loads the frame now, in sight or not. */
@@ -100,8 +100,8 @@
     }
 
     #read() {
-      const frame = new URLSearchParams("embed=1");
-      const own = new URLSearchParams();
+      const frame = pairs("embed=1");
+      const own = pairs();
       for (const { name, value } of this.attributes) {
         if (FRAME.test(name)) frame.append(name, value);
         else if (!OTHER.test(name)) own.append(name, value);
@@ -128,7 +128,7 @@
     }
 
     /** The attributes have changed: settings are told to the frame, anything else needs another one. */
-    #follow() {
+    #changes = new MutationObserver(() => {
       const [address, query] = this.#read();
       if (address !== this.#address) {
         this.#stop();
@@ -136,7 +136,7 @@
       } else if (query !== this.#query) {
         this.set(query);
       }
-    }
+    });
 
     #post(message) {
       // A sandboxed frame has no origin that it could be addressed by.
@@ -156,7 +156,9 @@
         frame.title = this.title || "Faultline: " + title;
         frame.className = "on";
         this.set(this.#query); // it may be another one by now
+        if (this.#asking[0]) this.ask();
       }
+      if (type === "result") this.#asking.splice(0).map((resolve) => resolve(data));
       if (TOLD.test(type)) this.#tell(type, data);
     }
 

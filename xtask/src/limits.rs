@@ -24,7 +24,7 @@ const LARGER: [(&str, u64); 2] = [("families", 320_000), ("cap", 315_000)];
 /// The build aims at the limits above, and misses them by up to a tenth where parts share much: so much is borne.
 const BORNE_PERCENT: u64 = 10;
 /// What a browser keeps for times without a network.
-pub const OFFLINE_COPY: u64 = 2_100_000;
+pub const OFFLINE_COPY: u64 = 1_850_000;
 /// All fonts together, which come beside that.
 pub const FONTS: u64 = 80_000;
 /// The pages that ask cards.
@@ -36,6 +36,8 @@ const NAMED: usize = 5;
 pub fn of_page(load: &Load) -> u64 {
     let aim = match load.address.as_str() {
         "" => FIRST_LOAD_OF_HOME,
+        // It shares code with three other labs, and takes along a little of each.
+        "labs/families/" => FIRST_LOAD,
         address if address.starts_with("topics/") => FIRST_LOAD_OF_LAB,
         address if ASKING.iter().any(|page| address.starts_with(page)) => FIRST_LOAD_OF_CARDS,
         address => address.strip_prefix("labs/").map_or(FIRST_LOAD, |lab| of_lab(lab.trim_end_matches('/'))),

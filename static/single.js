@@ -16,10 +16,10 @@ const files = new Map(
   Array.from(document.querySelectorAll("script[data-file]"), (holder) => [holder.dataset.file, holder]),
 );
 
-/** The program, its parts and the words are asked for as anywhere; here the last part of an address is enough. */
+/** Files are asked for as anywhere. Words are known by their whole address, all others by its last part. */
 globalThis.fetch = async (address) => {
   const name = String(address).split("/").pop();
-  const holder = files.get(name);
+  const holder = files.get(String(address)) ?? files.get(name);
   if (!holder) throw new TypeError(`${name} is not in this file`);
   const bytes = Uint8Array.from(atob(holder.textContent), (letter) => letter.charCodeAt(0));
   return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip")));

@@ -181,8 +181,10 @@ fn page(plan: &Plan, script: &str, read: &dyn Fn(&str) -> Result<Vec<u8>>) -> Re
     }
     page += &format!("<style>{STYLE}</style>\n");
     page += BODY;
-    let packed = plan.packed.iter().map(|path| (name_of(path), path.clone()));
-    let servers = plan.beside.iter().map(|folder| (SERVERS, format!("{folder}faultline_bg.wasm")));
+    // Words keep their scheme: a part of the program may have the same name.
+    let key = |path: &str| format!("{}{}", if load::is_words(path) { WORDS } else { "" }, name_of(path));
+    let packed = plan.packed.iter().map(|path| (key(path), path.clone()));
+    let servers = plan.beside.iter().map(|folder| (SERVERS.to_owned(), format!("{folder}faultline_bg.wasm")));
     for (name, path) in packed.chain(servers) {
         let bytes = base64(&gzip(&read(&path)?));
         page += &format!("<script type=\"text/plain\" data-file=\"{name}\">{bytes}</script>\n");
@@ -316,7 +318,7 @@ mod tests {
                 "assets/print-1.css",
                 "it_bg.wasm",
                 "part.bin",
-                "x.bin",
+                "words:/x.bin",
                 "servers.wasm"
             ]
         );

@@ -63,7 +63,7 @@ pub fn gzip(bytes: &[u8]) -> Vec<u8> {
     packed(bytes, CompressionLvl::best())
 }
 
-/// About how many bytes [`gzip`] makes of these, in a tenth of its time.
+/// About how many bytes [`gzip`] makes of these, by a quicker level of compression.
 pub fn about_gzip(bytes: &[u8]) -> u64 {
     packed(bytes, CompressionLvl::default()).len() as u64
 }

@@ -69,9 +69,9 @@ fn build(root: &Path, source: &Path) -> Result<(), String> {
     if built.status.success() {
         return Ok(());
     }
-    let said = String::from_utf8_lossy(&built.stderr);
-    eprintln!("{said}");
-    let reason = said.lines().rev().find(|line| line.starts_with("error")).unwrap_or("see above");
+    let stderr = String::from_utf8_lossy(&built.stderr);
+    eprintln!("{stderr}");
+    let reason = stderr.lines().rev().find(|line| line.starts_with("error")).unwrap_or("see above");
     Err(format!("the site could not be built: {reason}"))
 }
 

@@ -82,11 +82,11 @@ fn check(file: &str, text: &str, expect: Expect) {
         folder.write(sound, text);
     }
     folder.write(file, text);
-    let said = match faultline_content::load(folder.path()) {
+    let report = match faultline_content::load(folder.path()) {
         Ok(_) => "no fault".to_owned(),
         Err(problems) => problems.iter().map(|problem| format!("{problem}\n")).collect(),
     };
-    expect.assert_eq(&said);
+    expect.assert_eq(&report);
 }
 
 fn check_card(from: &str, to: &str, expect: Expect) {

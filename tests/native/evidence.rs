@@ -196,8 +196,9 @@ fn what_a_story_asks_is_answered_by_the_next_run() {
 #[test]
 fn what_a_button_moves_in_a_story_is_what_changes_the_outcome() {
     for (place, story) in stories() {
-        let told: Vec<_> = story.steps.iter().filter_map(|step| Some((step, step.scenario.as_deref()?))).collect();
-        for pair in told.windows(2) {
+        let with_scenario: Vec<_> =
+            story.steps.iter().filter_map(|step| Some((step, step.scenario.as_deref()?))).collect();
+        for pair in with_scenario.windows(2) {
             let [(_, before), (step, own)] = pair else { unreachable!("a window of two") };
             let is_about_all = step.then.is_empty() && step.enough.is_empty();
             if step.control.is_empty() || is_about_all {

@@ -13,8 +13,8 @@ const FREE: [&str; 6] = ["at", "keys", "live", "row", "set", "trace"];
 /// The keys that a lab knows, which it says where a link has another.
 fn known_keys(exhibit: &Exhibit) -> BTreeSet<String> {
     let report = (exhibit.report)("no-such-key=1");
-    let said = report.notes.iter().find(|note| note.key == "no-such-key").expect("an unknown key is noted");
-    let (_, keys) = said.message.split_once("it knows ").expect("the note says what is known");
+    let unknown_key = report.notes.iter().find(|note| note.key == "no-such-key").expect("an unknown key is noted");
+    let (_, keys) = unknown_key.message.split_once("it knows ").expect("the note says what is known");
     keys.split(", ").map(str::to_owned).collect()
 }
 

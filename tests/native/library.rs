@@ -24,9 +24,9 @@ fn the_model_is_a_package_wherever_it_is_copied_to() {
     copy(&project::root().join("crates/model"), folder.path());
     let mut cargo = Command::new(env!("CARGO"));
     cargo.args(["metadata", "--offline", "--no-deps", "--format-version", "1"]).current_dir(folder.path());
-    let said = cargo.output().expect("Cargo is there");
-    assert!(said.status.success(), "{}", String::from_utf8_lossy(&said.stderr));
-    assert!(String::from_utf8_lossy(&said.stdout).contains("\"name\":\"faultline-model\""));
+    let output = cargo.output().expect("Cargo is there");
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    assert!(String::from_utf8_lossy(&output.stdout).contains("\"name\":\"faultline-model\""));
 }
 
 #[test]

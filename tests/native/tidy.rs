@@ -84,7 +84,7 @@ fn faults(File { path, text }: &File) -> String {
         faults.extend(form(text));
     }
     faults.sort();
-    faults.into_iter().map(|(line, what)| format!("{path}:{line}: {what}\n")).collect()
+    faults.into_iter().map(|(line, message)| format!("{path}:{line}: {message}\n")).collect()
 }
 
 /// A line, from 1, and what is wrong there.
@@ -261,8 +261,8 @@ fn char_length(text: &str) -> Option<usize> {
 
 #[test]
 fn the_house_keeps_its_rules() {
-    let said: String = project::files().iter().map(faults).collect();
-    assert!(said.is_empty(), "{} faults\n{said}", said.lines().count());
+    let report: String = project::files().iter().map(faults).collect();
+    assert!(report.is_empty(), "{} faults\n{report}", report.lines().count());
 }
 
 #[test]

@@ -194,8 +194,8 @@ fn unexplained(text: &str, terms: &[(String, String)]) -> Vec<Fault> {
     let mut faults = Vec::new();
     for part in blocks.iter().filter(|block| !matches!(block, Block::Heading { .. })).flat_map(Block::texts) {
         explain(part, &mut known);
-        let said = plain(part).to_lowercase();
-        for (id, name) in terms.iter().filter(|(_, name)| has_phrase(&said, name)) {
+        let lowered = plain(part).to_lowercase();
+        for (id, name) in terms.iter().filter(|(_, name)| has_phrase(&lowered, name)) {
             if known.insert(id.clone()) {
                 let is_first = |line: &str| !line.starts_with('#') && has_phrase(&visible(line).to_lowercase(), name);
                 let line = text.lines().position(is_first).map_or(0, |at| at + 1);
@@ -230,7 +230,7 @@ fn terms() -> Vec<(String, String)> {
 #[test]
 fn authors_files_speak_plainly() {
     let terms = terms();
-    let mut said = String::new();
+    let mut report = String::new();
     for File { path, text } in project::files().iter().filter(|file| file.path.starts_with("content/")) {
         let lines = (1..).zip(text.lines());
         let mut faults: Vec<Fault> = lines
@@ -240,16 +240,16 @@ fn authors_files_speak_plainly() {
             faults.extend(unexplained(text, &terms));
         }
         faults.sort();
-        said.extend(faults.into_iter().map(|(line, fault)| format!("{path}:{line}: {fault}\n")));
+        report.extend(faults.into_iter().map(|(line, fault)| format!("{path}:{line}: {fault}\n")));
     }
-    assert!(said.is_empty(), "{} faults\n{said}", said.lines().count());
+    assert!(report.is_empty(), "{} faults\n{report}", report.lines().count());
 }
 
 #[test]
 fn buttons_labels_and_messages_speak_plainly() {
     let files = project::files();
     let sources = files.iter().filter(|file| file.path.starts_with("src/") && file.path.ends_with(".rs"));
-    let said = sources.flat_map(|File { path, text }| {
+    let report = sources.flat_map(|File { path, text }| {
         // Tests may quote what nobody is to read.
         let shown = text.split("#[cfg(test)]").next().unwrap_or_default();
         let literals = tidy::literals(shown).into_iter();
@@ -259,8 +259,8 @@ fn buttons_labels_and_messages_speak_plainly() {
             found.map(|(phrase, plain)| format!("{path}:{line}: “{phrase}”: say {plain}\n")).collect::<Vec<_>>()
         })
     });
-    let said: String = said.collect();
-    assert!(said.is_empty(), "{} faults\n{said}", said.lines().count());
+    let report: String = report.collect();
+    assert!(report.is_empty(), "{} faults\n{report}", report.lines().count());
 }
 
 #[test]

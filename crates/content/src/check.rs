@@ -410,16 +410,16 @@ impl<'a> Checker<'a, '_> {
         }
     }
 
-    fn all_known(&mut self, at: &Place, what: &str, ids: &[String], of: Ids<'a>) {
+    fn all_known(&mut self, at: &Place, kind: &str, ids: &[String], of: Ids<'a>) {
         for id in ids {
-            self.known(at, what, id, of);
+            self.known(at, kind, id, of);
         }
     }
 
-    fn known(&mut self, at: &Place, what: &str, id: &str, of: Ids<'a>) {
+    fn known(&mut self, at: &Place, kind: &str, id: &str, of: Ids<'a>) {
         let ids = of(&self.known);
         if !ids.contains(id) {
-            let message = unknown(what, id, ids);
+            let message = unknown(kind, id, ids);
             self.fault(at, message);
         }
     }
@@ -449,11 +449,11 @@ impl Place {
     }
 }
 
-pub(crate) fn unknown(what: &str, id: &str, ids: &BTreeSet<&str>) -> String {
+pub(crate) fn unknown(kind: &str, id: &str, ids: &BTreeSet<&str>) -> String {
     let nearest = ids.iter().min_by_key(|known| distance(known, id));
     match nearest {
-        Some(nearest) => format!("names the {what} `{id}`, which does not exist; the nearest is `{nearest}`"),
-        None => format!("names the {what} `{id}`, which does not exist"),
+        Some(nearest) => format!("names the {kind} `{id}`, which does not exist; the nearest is `{nearest}`"),
+        None => format!("names the {kind} `{id}`, which does not exist"),
     }
 }
 

@@ -53,8 +53,8 @@ fn packed((name, _): &(String, Texts)) -> String {
 }
 
 /// The build step writes this file, too.
-fn told(what: &str, lab: &str) -> String {
-    format!("({lab:?}, include_str!(concat!(env!(\"OUT_DIR\"), \"/words/{what}-{lab}.txt\")))")
+fn told(prefix: &str, lab: &str) -> String {
+    format!("({lab:?}, include_str!(concat!(env!(\"OUT_DIR\"), \"/words/{prefix}-{lab}.txt\")))")
 }
 
 fn card_ids(entry: &TopicContent) -> String {

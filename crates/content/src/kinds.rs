@@ -84,9 +84,9 @@ pub(crate) fn names_in_texts(card: &files::Card, numeric: &files::Numeric) -> Ve
     let evidence = evidence.flat_map(|it| [&it.scenario].into_iter().chain(&it.shows).chain(&it.never_shows));
     let rest = card.answer.iter().map(|text| ("answer", text)).chain(card.why.iter().map(|text| ("why", text)));
     rest.chain(evidence.map(|text| ("evidence", text))).for_each(|(place, text)| check(place, text, &COMPUTED));
-    let said: BTreeSet<&str> = placeholders(&card.prompt).into_iter().collect();
+    let in_prompt: BTreeSet<&str> = placeholders(&card.prompt).into_iter().collect();
     let parameters = MODELS.iter().find(|model| model.name == numeric.model).map_or(&[][..], |model| model.parameters);
-    let unsaid = parameters.iter().filter(|name| numeric.draw.contains_key(**name) && !said.contains(**name));
+    let unsaid = parameters.iter().filter(|name| numeric.draw.contains_key(**name) && !in_prompt.contains(**name));
     // What is drawn from one value is fixed, and the prompt may say it in words.
     let unsaid = unsaid.filter(|name| numeric.draw[**name].as_array().is_none_or(|values| values.len() > 1));
     faults.extend(unsaid.map(|name| format!("does not say `{{{name}}}` in its prompt")));

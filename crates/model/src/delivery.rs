@@ -209,8 +209,8 @@ struct Making<'a> {
 }
 
 impl Making<'_> {
-    fn tell(&mut self, at: Tick, server: u8, what: What) {
-        self.run.events.push(Event { at, server, what });
+    fn tell(&mut self, at: Tick, server: u8, kind: What) {
+        self.run.events.push(Event { at, server, what: kind });
     }
 
     /// What is noted of the number that a server has: whether it was an error.
@@ -376,19 +376,19 @@ mod tests {
 
     #[test]
     fn the_second_server_takes_over_when_the_queue_has_heard_nothing() {
-        let told = |at: u64, server, what| Event { at: Tick(at * Tick::MILLISECOND.0), server, what };
+        let event_at = |at: u64, server, kind| Event { at: Tick(at * Tick::MILLISECOND.0), server, what: kind };
         let expected = [
-            told(0, 0, What::Taken),
-            told(100, 0, What::Did(Step::Pay)),
-            told(100, 0, What::Crashed { before: 1 }),
-            told(30_000, 1, What::Taken),
-            told(30_100, 1, What::Did(Step::Pay)),
-            told(30_100, 1, What::Did(Step::Note)),
-            told(30_100, 1, What::Did(Step::Confirm)),
+            event_at(0, 0, What::Taken),
+            event_at(100, 0, What::Did(Step::Pay)),
+            event_at(100, 0, What::Crashed { before: 1 }),
+            event_at(30_000, 1, What::Taken),
+            event_at(30_100, 1, What::Did(Step::Pay)),
+            event_at(30_100, 1, What::Did(Step::Note)),
+            event_at(30_100, 1, What::Did(Step::Confirm)),
         ];
         assert_eq!(run(&PLAN, Some(1)).events, expected);
         let put_aside = run(&Plan { crashes: 5, ..PLAN }, Some(0)).events.pop();
-        assert_eq!(put_aside, Some(told(150_000, 4, What::PutAside)));
+        assert_eq!(put_aside, Some(event_at(150_000, 4, What::PutAside)));
     }
 
     #[test]

@@ -255,10 +255,10 @@ impl<P: Explorable> State<P> {
         judges.into_iter().map(|judge| judge(&past)).collect()
     }
 
-    fn sentence(&self, what: &Happened<P>) -> String {
+    fn sentence(&self, happened: &Happened<P>) -> String {
         let operation = |op: &OpId| &self.history()[op.0 as usize];
         let arrow = |letter: &Letter<P::Message>| format!("r{} → r{} {}", letter.from, letter.to, letter.message);
-        match what {
+        match happened {
             Happened::Asked(op) => format!("{} (asks r{})", operation(op), operation(op).replica),
             Happened::Answered(op) => {
                 format!("{}: {}", operation(op), told(&operation(op).action, &operation(op).outcome))
@@ -271,8 +271,8 @@ impl<P: Explorable> State<P> {
         }
     }
 
-    fn note(&mut self, what: Happened<P>) {
-        self.way = Some(Rc::new(Way { before: self.way.take(), what }));
+    fn note(&mut self, happened: Happened<P>) {
+        self.way = Some(Rc::new(Way { before: self.way.take(), what: happened }));
     }
 
     /// Whether no message is under way.

@@ -223,8 +223,8 @@ impl Recorded {
         match kind {
             "s" => self.steps.push(rest.parse().ok()?),
             "e" => {
-                let (at, what) = rest.split_once(' ')?;
-                let event = Event { at: Tick(at.parse().ok()?), what: event(what)? };
+                let (at, event_text) = rest.split_once(' ')?;
+                let event = Event { at: Tick(at.parse().ok()?), what: event(event_text)? };
                 let is_in_order = self.events.last().is_none_or(|last| last.at <= event.at);
                 (is_in_order && self.has(event.what)).then(|| self.events.push(event))?;
             }
@@ -496,11 +496,11 @@ mod tests {
 
     #[test]
     fn what_is_no_run_is_explained() {
-        let said = |text: &str| Recorded::from_text(text).expect_err(text).to_string();
-        assert!(said("").contains("begins with `faultline-run`"));
-        assert!(said("faultline-run 7 3 1 0 false").contains("use a newer Faultline"));
-        assert_eq!(said("faultline-run 1 99 1 0 false"), "line 1 is damaged; write the file again");
-        assert_eq!(said("faultline-run 1 3 1 0 false\ne 5 m0\n"), "line 2 is damaged; write the file again");
+        let error_of = |text: &str| Recorded::from_text(text).expect_err(text).to_string();
+        assert!(error_of("").contains("begins with `faultline-run`"));
+        assert!(error_of("faultline-run 7 3 1 0 false").contains("use a newer Faultline"));
+        assert_eq!(error_of("faultline-run 1 99 1 0 false"), "line 1 is damaged; write the file again");
+        assert_eq!(error_of("faultline-run 1 3 1 0 false\ne 5 m0\n"), "line 2 is damaged; write the file again");
     }
 
     proptest! {

@@ -340,7 +340,7 @@ fn parse_ask(name: &str, text: &str) -> Result<Ask, StepError> {
         _ => "withdraw c0 balance=80",
     };
     let mut words: Vec<&str> = text.split_whitespace().collect();
-    let what = words.pop().ok_or(StepError::Shape(example))?;
+    let operand = words.pop().ok_or(StepError::Shape(example))?;
     let (mut client, mut replica) = (None, None);
     for word in words {
         match parse_endpoint(word)? {
@@ -349,7 +349,7 @@ fn parse_ask(name: &str, text: &str) -> Result<Ask, StepError> {
             _ => return Err(StepError::Shape(example)),
         }
     }
-    let (key, value) = what.split_once('=').map_or((what, None), |(key, value)| (key, Some(value)));
+    let (key, value) = operand.split_once('=').map_or((operand, None), |(key, value)| (key, Some(value)));
     let word = |text: &str| text.parse::<Word>().map_err(StepError::Id);
     let amount = |text: &str| text.parse().map_err(|_| StepError::Shape(example));
     let action = match (name, value) {

@@ -209,11 +209,11 @@ impl<'a> Play<'a> {
         let (id, action) = (operation.id, operation.action.clone());
         let is_silent = matches!(action, Command::Write(_)) && !self.habits.tells;
         let seen = if is_silent { Vec::new() } else { self.seen() };
-        let told = self.copy.invoke(&action);
-        if action.is_write() && !matches!(told, Told::Declined(_)) {
+        let reply = self.copy.invoke(&action);
+        if action.is_write() && !matches!(reply, Told::Declined(_)) {
             self.last_write = Some(id);
         }
-        if matches!(told, Told::Declined(_)) { Outcome::Declined(seen) } else { Outcome::Done(seen) }
+        if matches!(reply, Told::Declined(_)) { Outcome::Declined(seen) } else { Outcome::Done(seen) }
     }
 
     /// What the copy holds.
@@ -293,10 +293,10 @@ fn by_stateright(history: &[Operation]) -> bool {
         let client = usize::from(operation.client);
         let thread = (client, n_given_up[client]);
         match told(operation) {
-            Some(told) if !is_begin => drop(tester.on_return(thread, told).expect("it was invoked")),
-            told => {
+            Some(reply) if !is_begin => drop(tester.on_return(thread, reply).expect("it was invoked")),
+            reply => {
                 tester.on_invoke(thread, operation.action.clone()).expect("the thread is free");
-                n_given_up[client] += usize::from(told.is_none());
+                n_given_up[client] += usize::from(reply.is_none());
             }
         }
     }
@@ -338,7 +338,7 @@ fn is_legal(history: &[Operation], order: &[OpId]) -> bool {
     let all: Vec<&Operation> = order.iter().map(|id| &history[id.0 as usize]).collect();
     all.iter().enumerate().all(|(at, operation)| {
         let told_now = copy.invoke(&operation.action);
-        let is_right = told(operation).is_none_or(|told| told == told_now);
+        let is_right = told(operation).is_none_or(|reply| reply == told_now);
         let was_over =
             |later: &&Operation| told(later).is_some() && later.returned.is_some_and(|end| end <= operation.invoked);
         is_right && !all[at + 1..].iter().any(was_over)

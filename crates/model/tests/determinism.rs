@@ -7,8 +7,8 @@ use faultline_model::parity::{down_bits, fingerprint, over_time_fingerprint, pla
 
 #[test]
 fn every_version_after_the_first_says_what_it_changed() {
-    let told: Vec<u32> = CHANGES.iter().map(|(version, _)| *version).collect();
-    assert_eq!(told, (1..VERSION).map(|before| before + 1).collect::<Vec<_>>());
+    let versions: Vec<u32> = CHANGES.iter().map(|(version, _)| *version).collect();
+    assert_eq!(versions, (1..VERSION).map(|before| before + 1).collect::<Vec<_>>());
     for (version, change) in CHANGES {
         assert!(change.len() > 20 && !change.ends_with('.'), "version {version}: `{change}` ends a sentence");
     }

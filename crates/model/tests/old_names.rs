@@ -21,9 +21,9 @@ fn a_program_with_the_old_names_still_compiles_and_runs() {
     let ask: Deed = Deed::Ask(Ask { client: 0, replica: None, key, action: Some(write.clone()) });
     let setup = Setup { steps: vec![Step::once(Tick::ZERO, ask)], ..Setup::default() };
     let trace = run(&Leaderless::new(3, 2, 2), &setup).trace;
-    let told: &dyn Told = &trace;
-    assert_eq!(told.operations()[0].action, write);
-    assert!(told.events().iter().any(|event| matches!(event.what, What::Returned(_))));
+    let recording: &dyn Told = &trace;
+    assert_eq!(recording.operations()[0].action, write);
+    assert!(recording.events().iter().any(|event| matches!(event.what, What::Returned(_))));
     let first: &Parcel<Message> = &trace.parcels[0];
     assert!(matches!(first, Parcel::Request(_)));
 

@@ -221,10 +221,10 @@ proptest! {
 
     #[test]
     fn when_all_is_mended_everything_ends(scenario in chance::any()) {
-        let told = run(&then(&scenario, MENDED)).told;
-        assert!(!told.is_cut_short());
-        assert!(told.journeys().iter().all(|journey| journey.fate != Fate::Underway));
-        assert!(told.operations().iter().all(|operation| operation.outcome != Outcome::Pending));
+        let recording = run(&then(&scenario, MENDED)).told;
+        assert!(!recording.is_cut_short());
+        assert!(recording.journeys().iter().all(|journey| journey.fate != Fate::Underway));
+        assert!(recording.operations().iter().all(|operation| operation.outcome != Outcome::Pending));
     }
 
     #[test]
@@ -236,10 +236,10 @@ proptest! {
         chance::calm(),
         Kind::Harmless,
     )) {
-        let told = run(&then(&scenario, &["81 release"])).told;
+        let recording = run(&then(&scenario, &["81 release"])).told;
         // A ping may still be on its way when everything else has ended.
-        let is_kept = |journey: &Journey| journey.fate == Fate::Delivered || journey.due > told.end();
-        assert!(told.journeys().iter().all(is_kept));
+        let is_kept = |journey: &Journey| journey.fate == Fate::Delivered || journey.due > recording.end();
+        assert!(recording.journeys().iter().all(is_kept));
     }
 
     #[test]
@@ -247,9 +247,9 @@ proptest! {
         scenario.network = scenario.network.replace("fifo=off", "fifo=on");
         let has_own_order = |step: &String| ["duplicate", "hold m", "release m"].iter().any(|deed| step.contains(deed));
         scenario.steps.retain(|step| !has_own_order(step));
-        let told = run(&scenario).told;
-        let n_replicas = usize::from(told.n_replicas());
-        for ((from, to), order) in arrivals(&*told) {
+        let recording = run(&scenario).told;
+        let n_replicas = usize::from(recording.n_replicas());
+        for ((from, to), order) in arrivals(&*recording) {
             // Only between replicas: a client has one message under way.
             assert!(from >= n_replicas || to >= n_replicas || order.is_sorted(), "{from} > {to}: {order:?}");
         }
@@ -297,9 +297,9 @@ proptest! {
 
     #[test]
     fn consensus_is_linearizable(scenario in chances(chance::consensus(), chance::network(), Kind::Any)) {
-        let told = run(&scenario).told;
-        assert!(is_linearizable(told.operations()), "{}\n{}", scenario.text(), told.story());
-        let verdict = linearizable::judge(&Past::of(told.operations()));
+        let recording = run(&scenario).told;
+        assert!(is_linearizable(recording.operations()), "{}\n{}", scenario.text(), recording.story());
+        let verdict = linearizable::judge(&Past::of(recording.operations()));
         assert!(verdict.holds(), "{}\n{:?}", scenario.text(), verdict);
     }
 
@@ -307,11 +307,11 @@ proptest! {
     fn raft_is_linearizable_and_no_term_has_two_leaders(
         scenario in chances(chance::raft(), chance::network(), Kind::Any),
     ) {
-        let told = run(&scenario).told;
-        assert!(is_linearizable(told.operations()), "{}\n{}", scenario.text(), told.story());
-        let mut terms: Vec<u16> = reigns(&*told).iter().map(|reign| reign.term).collect();
+        let recording = run(&scenario).told;
+        assert!(is_linearizable(recording.operations()), "{}\n{}", scenario.text(), recording.story());
+        let mut terms: Vec<u16> = reigns(&*recording).iter().map(|reign| reign.term).collect();
         terms.sort();
-        assert!(terms.is_sorted_by(|one, next| one < next), "{}\n{}", scenario.text(), told.story());
+        assert!(terms.is_sorted_by(|one, next| one < next), "{}\n{}", scenario.text(), recording.story());
     }
 
     #[test]
@@ -347,12 +347,12 @@ fn a_link_cut_one_way_loses_that_way_only() {
         network: "clients=2".into(),
         steps: vec!["0 partition r0 > r1 r2".into(), "1 write c0 r0 x".into(), "1 write c1 r1 x".into()],
     };
-    let told = run(&scenario).told;
+    let recording = run(&scenario).told;
     let (r0, others) = (Endpoint::Replica(0), [Endpoint::Replica(1), Endpoint::Replica(2)]);
     let fates = |from: &[Endpoint], to: &[Endpoint]| -> Vec<Fate> {
         let is_on =
             |journey: &&faultline_model::trace::Journey| from.contains(&journey.from) && to.contains(&journey.to);
-        told.journeys().iter().filter(is_on).map(|journey| journey.fate).collect()
+        recording.journeys().iter().filter(is_on).map(|journey| journey.fate).collect()
     };
     assert_eq!(fates(&[r0], &others), [Fate::Cut, Fate::Cut, Fate::Cut], "two Stores, and one Stored back to r1");
     assert_eq!(fates(&others, &[r0]), [Fate::Delivered], "the Store of r1");
@@ -365,13 +365,13 @@ fn a_link_that_copies_everything_delivers_everything_twice() {
         network: "clients=1 dup=100%".into(),
         steps: vec!["1 write c0 r0 x".into()],
     };
-    let told = run(&scenario).told;
-    let labels: Vec<String> = (0..told.journeys().len()).map(|id| told.label(MessageId(id as u32))).collect();
+    let recording = run(&scenario).told;
+    let labels: Vec<String> = (0..recording.journeys().len()).map(|id| recording.label(MessageId(id as u32))).collect();
     let count = |label: &str| labels.iter().filter(|known| *known == label).count();
     assert_eq!([count("Store x=0"), count("Store x=0 (copy)")], [2, 2]);
     assert_eq!([count("Stored x"), count("Stored x (copy)")], [4, 4], "each copy is answered");
-    assert_eq!(told.operations().len(), 1);
-    assert!(told.operations()[0].outcome.is_done());
+    assert_eq!(recording.operations().len(), 1);
+    assert!(recording.operations()[0].outcome.is_done());
 }
 
 #[test]
@@ -387,11 +387,11 @@ fn a_crash_forgets_what_was_coordinated_and_every_timer() {
             "7 release".into(),
         ],
     };
-    let told = run(&scenario).told;
-    assert!(told.story().contains("prepares ballot"));
-    assert!(!told.story().contains("gives up on"), "the timer went with the crash");
-    assert!(!told.story().contains("proposes"), "promises that come back find nobody who counts them");
-    assert_eq!(told.operations()[0].outcome, Outcome::TimedOut);
+    let recording = run(&scenario).told;
+    assert!(recording.story().contains("prepares ballot"));
+    assert!(!recording.story().contains("gives up on"), "the timer went with the crash");
+    assert!(!recording.story().contains("proposes"), "promises that come back find nobody who counts them");
+    assert_eq!(recording.operations()[0].outcome, Outcome::TimedOut);
 }
 
 #[test]
@@ -402,11 +402,12 @@ fn a_timer_that_goes_on_for_ever_goes_on_once_after_a_restart() {
             network: "clients=1 settle=300".into(),
             steps: steps.iter().map(|step| (*step).to_owned()).collect(),
         };
-        let told = run(&scenario).told;
+        let recording = run(&scenario).told;
         let is_digest = |id: &usize| {
-            told.journeys()[*id].from == Endpoint::Replica(0) && told.label(MessageId(*id as u32)).starts_with("Digest")
+            recording.journeys()[*id].from == Endpoint::Replica(0)
+                && recording.label(MessageId(*id as u32)).starts_with("Digest")
         };
-        (0..told.journeys().len()).filter(is_digest).count()
+        (0..recording.journeys().len()).filter(is_digest).count()
     };
     let (plain, restarted) = (n_digests(&["21 heal"]), n_digests(&["20 crash r0", "21 restart r0"]));
     assert!(plain > 25 && restarted.abs_diff(plain) <= 2, "{plain} and {restarted}");
@@ -419,9 +420,9 @@ fn a_release_lets_through_what_waits_before_what_arrives_at_that_moment() {
         network: "clients=2 fifo=on latency=1ms".into(),
         steps: ["0 hold r0 > r1", "0 write c0 r0 x", "2 write c1 r0 x", "4 release"].map(str::to_owned).into(),
     };
-    let told = run(&scenario).told;
-    let order = &arrivals(&*told)[&(Endpoint::Replica(0).index(), Endpoint::Replica(1).index())];
-    let dues: Vec<u64> = order.iter().map(|message| told.journey(*message).due.0).collect();
+    let recording = run(&scenario).told;
+    let order = &arrivals(&*recording)[&(Endpoint::Replica(0).index(), Endpoint::Replica(1).index())];
+    let dues: Vec<u64> = order.iter().map(|message| recording.journey(*message).due.0).collect();
     assert_eq!(dues, [2_000, 4_000]);
 }
 

@@ -103,8 +103,8 @@ fn assert_holds(scenario: &Chance, judge: fn(&Past<'_>) -> Verdict) {
     assert!(verdict.holds(), "{}\n{}\n{verdict:?}", scenario.text(), story(&trace));
 }
 
-fn story(told: &dyn faultline_model::trace::Recording) -> String {
-    told.story()
+fn story(recording: &dyn faultline_model::trace::Recording) -> String {
+    recording.story()
 }
 
 /// The steps without what is read elsewhere than at a client's own replica: where a step names another one, and what an
@@ -148,12 +148,12 @@ proptest! {
         scenario.steps.extend(MENDED.iter().map(|step| (*step).to_owned()));
         let (Cluster::SingleLeader(protocol), setup) = parse(&scenario.text()) else { panic!("another protocol") };
         let Run { trace, replicas } = run(&protocol, &setup);
-        let told = || format!("{}\n{}", scenario.text(), story(&trace));
+        let context = || format!("{}\n{}", scenario.text(), story(&trace));
         let leaders: Vec<_> = replicas.iter().filter(|(replica, _)| replica.leads().is_some()).collect();
-        let [(leader, _)] = leaders[..] else { panic!("{} leaders\n{}", leaders.len(), told()) };
+        let [(leader, _)] = leaders[..] else { panic!("{} leaders\n{}", leaders.len(), context()) };
         for (replica, _) in &replicas {
-            assert_eq!(log(replica), log(leader), "{}", told());
-            assert_eq!(protocol.holdings(replica), protocol.holdings(leader), "{}", told());
+            assert_eq!(log(replica), log(leader), "{}", context());
+            assert_eq!(protocol.holdings(replica), protocol.holdings(leader), "{}", context());
         }
     }
 
@@ -165,9 +165,9 @@ proptest! {
     ) {
         scenario.steps.extend(MENDED.iter().map(|step| (*step).to_owned()));
         let Run { trace, replicas } = ran(&scenario);
-        let told = || format!("{}\n{}", scenario.text(), story(&trace));
-        assert_eq!(replicas.iter().filter(|(replica, _)| replica.leads().is_some()).count(), 1, "{}", told());
-        assert!(replicas.iter().all(|(replica, _)| log(replica) == log(&replicas[0].0)), "{}", told());
+        let context = || format!("{}\n{}", scenario.text(), story(&trace));
+        assert_eq!(replicas.iter().filter(|(replica, _)| replica.leads().is_some()).count(), 1, "{}", context());
+        assert!(replicas.iter().all(|(replica, _)| log(replica) == log(&replicas[0].0)), "{}", context());
         assert_at_most_once(&replicas);
     }
 

@@ -16,22 +16,22 @@ fn told(text: &str) -> Box<dyn Recording> {
 
 /// When each operation was invoked and answered, and whom its client asked.
 fn check_asked(text: &str, expect: Expect) {
-    let told = told(text);
+    let recording = told(text);
     let line = |operation: &faultline_model::history::Operation| {
         let returned = operation.returned.map(ms).unwrap_or_default();
         format!("{}–{returned} {operation}: r{}\n", ms(operation.invoked), operation.replica)
     };
-    expect.assert_eq(&told.operations().iter().map(line).collect::<String>());
+    expect.assert_eq(&recording.operations().iter().map(line).collect::<String>());
 }
 
 /// The reigns of a run, and how long nobody led.
 fn check_led(text: &str, expect: Expect) {
-    let told = told(text);
+    let recording = told(text);
     let line = |Reign { replica, term, from, to }: &Reign| {
         format!("r{replica} in term {term}: {}–{}\n", ms(*from), to.map(ms).unwrap_or_default())
     };
-    let lines: String = reigns(&*told).iter().map(line).collect();
-    expect.assert_eq(&format!("{lines}{} of {} ms without", ms(without_leader(&*told)), ms(told.end())));
+    let lines: String = reigns(&*recording).iter().map(line).collect();
+    expect.assert_eq(&format!("{lines}{} of {} ms without", ms(without_leader(&*recording)), ms(recording.end())));
 }
 
 #[test]
@@ -200,8 +200,8 @@ fn while_two_lead_nobody_is_missed() {
 /// How long no leader reached so many replicas, itself included, up to 100 ms.
 #[track_caller]
 fn check_able(steps: &str, expect: [u64; 3]) {
-    let told = told(&format!("single-leader n=3\nnetwork patience=10\n{steps}\n90 read c0 x"));
-    let without = [1, 2, 3].map(|n_needed| without_able_leader(&*told, n_needed, Tick(100_000)));
+    let recording = told(&format!("single-leader n=3\nnetwork patience=10\n{steps}\n90 read c0 x"));
+    let without = [1, 2, 3].map(|n_needed| without_able_leader(&*recording, n_needed, Tick(100_000)));
     assert_eq!(without, expect.map(|ms| Tick(ms * 1_000)), "{steps}");
 }
 

@@ -151,9 +151,9 @@ impl<'a> Parser<'a> {
         format!("{} cannot stand here. Is something missing before it?", self.shown())
     }
 
-    fn name(&mut self, what: &str) -> Sound<&'a str> {
+    fn name(&mut self, owner: &str) -> Sound<&'a str> {
         let Token::Name(name) = *self.next() else {
-            return fault(self.line(), format!("Here stands {}, and {what} needs a name.", self.shown()));
+            return fault(self.line(), format!("Here stands {}, and {owner} needs a name.", self.shown()));
         };
         self.take();
         Ok(name)
@@ -267,11 +267,11 @@ impl<'a> Parser<'a> {
 
     // --- Statements
 
-    /// Statements between brackets; `what` they belong to.
-    fn block(&mut self, what: &str) -> Sound<Vec<Statement>> {
+    /// Statements between brackets; `owner` is what they belong to.
+    fn block(&mut self, owner: &str) -> Sound<Vec<Statement>> {
         let opened = self.line();
         if !self.takes("{") {
-            return fault(opened, format!("Put what belongs to {what} between {{ and }}."));
+            return fault(opened, format!("Put what belongs to {owner} between {{ and }}."));
         }
         self.deeper(opened)?;
         let n_names = self.frame().names.len();
@@ -299,8 +299,8 @@ impl<'a> Parser<'a> {
     }
 
     /// A block, or a single statement.
-    fn body(&mut self, what: &str) -> Sound<Vec<Statement>> {
-        if self.is_sign("{") { self.block(what) } else { Ok(vec![self.statement()?]) }
+    fn body(&mut self, owner: &str) -> Sound<Vec<Statement>> {
+        if self.is_sign("{") { self.block(owner) } else { Ok(vec![self.statement()?]) }
     }
 
     fn statement(&mut self) -> Sound<Statement> {

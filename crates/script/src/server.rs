@@ -230,19 +230,19 @@ impl Scripted {
             false => out.send(to, message),
         };
         match effect {
-            Effect::Reply(what, line) => match cause.asker {
+            Effect::Reply(payload, line) => match cause.asker {
                 Asker::Nobody => {}
                 Asker::Server(to, question) => {
-                    post(to, Message { kind: MessageKind::Replied(question), what, request })
+                    post(to, Message { kind: MessageKind::Replied(question), what: payload, request })
                 }
-                Asker::Person(person, reading) => match answer(request.unwrap_or(OpId(0)), reading, &what) {
+                Asker::Person(person, reading) => match answer(request.unwrap_or(OpId(0)), reading, &payload) {
                     Ok(answer) => out.answer(person, answer),
                     Err(text) => server.stop(Fault::new(line, text), out),
                 },
             },
-            Effect::Send(whom, what) => {
+            Effect::Send(whom, payload) => {
                 whom.into_iter()
-                    .for_each(|to| post(to, Message { kind: MessageKind::Told, what: what.clone(), request }));
+                    .for_each(|to| post(to, Message { kind: MessageKind::Told, what: payload.clone(), request }));
             }
             Effect::Ask { whom, what, n_needed, then } => {
                 server.n_asked += 1;
@@ -276,7 +276,7 @@ impl Scripted {
         }
     }
 
-    fn take_reply(&self, server: &mut Server, from: u8, id: u32, what: Value, out: &mut Outbox<Self>, own: &mut Own) {
+    fn take_reply(&self, server: &mut Server, from: u8, id: u32, reply: Value, out: &mut Outbox<Self>, own: &mut Own) {
         let Some(place) = server.questions.iter().position(|question| question.id == id) else { return };
         let question = &mut server.questions[place];
         // A message may arrive twice, and its sender counts once.
@@ -285,12 +285,12 @@ impl Scripted {
         }
         question.heard |= 1 << from;
         let write = question.cause.request;
-        if let (Some(found), Some(origin)) = (source(&what), server.origins.iter_mut().find(|it| Some(it.0) == write))
+        if let (Some(found), Some(origin)) = (source(&reply), server.origins.iter_mut().find(|it| Some(it.0) == write))
             && origin.0 != found
         {
             origin.1.push(found);
         }
-        question.replies.push(what);
+        question.replies.push(reply);
         if question.replies.len() >= question.n_needed {
             let Question { replies, then, cause, .. } = server.questions.remove(place);
             match Value::list(replies) {
@@ -384,11 +384,11 @@ fn known(value: &Value) -> Result<Option<history::Value>, String> {
     }
 }
 
-fn answer(op: OpId, reading: Reading, what: &Value) -> Result<Answer, String> {
+fn answer(op: OpId, reading: Reading, reply: &Value) -> Result<Answer, String> {
     let seen = |value: history::Value, write: Option<OpId>| vec![Seen { value, write: write.unwrap_or(op) }];
-    let seen = match (reading, what) {
+    let seen = match (reading, reply) {
         (Reading::Done, _) => Vec::new(),
-        (Reading::Value, what) => known(what)?.map_or_else(Vec::new, |value| seen(value, what.source())),
+        (Reading::Value, reply) => known(reply)?.map_or_else(Vec::new, |value| seen(value, reply.source())),
         // The checks want to know what it was added to.
         (Reading::Sum(by, before), Value::Number(sum, _)) => match sum - i64::from(by) {
             0 => Vec::new(),

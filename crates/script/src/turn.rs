@@ -154,7 +154,7 @@ impl Turn<'_> {
             Statement::Let(place, value) => {
                 variables[usize::from(*place)] = self.value(value, variables)?;
             }
-            Statement::Do(what) => drop(self.value(what, variables)?),
+            Statement::Do(expression) => drop(self.value(expression, variables)?),
             Statement::If(test, then, other) => {
                 let branch = if self.value(test, variables)?.holds() { then } else { other };
                 return self.run(branch, variables);
@@ -397,14 +397,14 @@ impl Turn<'_> {
             Verb::Reply => Effect::Reply(sendable(next(), line)?, line),
             Verb::Send => Effect::Send(self.servers(&next(), line)?, sendable(next(), line)?),
             Verb::Ask => {
-                let (whom, what) = (self.servers(&next(), line)?, sendable(next(), line)?);
+                let (whom, payload) = (self.servers(&next(), line)?, sendable(next(), line)?);
                 let n_needed = number(&next(), "how many replies you wait for", line)?;
                 let n_needed = usize::try_from(n_needed).unwrap_or(0);
                 if n_needed == 0 || n_needed > whom.len() {
                     let text = format!("You ask {} servers, so wait for 1 to {} replies.", whom.len(), whom.len());
                     return fault(line, text);
                 }
-                Effect::Ask { whom, what, n_needed, then: function(next(), line)? }
+                Effect::Ask { whom, what: payload, n_needed, then: function(next(), line)? }
             }
             Verb::After => {
                 let pause = number(&next(), "how many milliseconds", line)?;
@@ -544,11 +544,11 @@ fn function(value: Value, line: u16) -> Sound<Rc<Whole<Then>>> {
     }
 }
 
-fn number(value: &Value, what: &str, line: u16) -> Sound<i64> {
+fn number(value: &Value, purpose: &str, line: u16) -> Sound<i64> {
     match value {
         Value::Number(number, _) => Ok(*number),
         Value::Nothing => Ok(0),
-        other => fault(line, format!("Here belongs a number, {what}, and not {}.", other.kind())),
+        other => fault(line, format!("Here belongs a number, {purpose}, and not {}.", other.kind())),
     }
 }
 

@@ -152,7 +152,7 @@ const BAD: [(&str, &str); 36] = [
 
 #[test]
 fn a_bad_program_ends_in_a_sentence_within_half_a_second() {
-    let mut said = String::new();
+    let mut report = String::new();
     for (name, source) in BAD {
         let begun = Instant::now();
         let trouble = match LADDER[4].servers(source) {
@@ -163,7 +163,7 @@ fn a_bad_program_ends_in_a_sentence_within_half_a_second() {
             }
         };
         assert!(begun.elapsed() < Duration::from_millis(500), "{name} takes {:?}", begun.elapsed());
-        said += &format!("{name}\n    {trouble}\n");
+        report += &format!("{name}\n    {trouble}\n");
     }
     expect![[r#"
         an endless loop
@@ -238,7 +238,7 @@ fn a_bad_program_ends_in_a_sentence_within_half_a_second() {
             The servers do nothing yet. Begin with: function read(key) { reply(disk[key]) }
         a function that nobody calls
             The servers do nothing yet. Begin with: function read(key) { reply(disk[key]) }
-    "#]].assert_eq(&said);
+    "#]].assert_eq(&report);
 }
 
 #[test]

@@ -72,8 +72,8 @@ impl Mind {
             self.known.join(&causes[done.id.0 as usize]);
         }
         let seen = done.outcome.seen().iter().filter(|_| has_read(done));
-        for told in seen.filter_map(|seen| causes.get(seen.write.0 as usize)) {
-            for cause in told.without(&self.told).iter() {
+        for its_causes in seen.filter_map(|seen| causes.get(seen.write.0 as usize)) {
+            for cause in its_causes.without(&self.told).iter() {
                 if past.get(cause).is_some_and(|cause| cause.key != done.key) {
                     self.told.insert(cause);
                     self.tellers.push((cause, done.id));

@@ -19,8 +19,8 @@ pub(super) fn history(text: &str) -> History {
     let lines = text.split([';', '\n']).map(str::trim).filter(|line| !line.is_empty());
     let mut history: History = lines.clone().zip(0..).map(|(line, id)| asked(line, OpId(id))).collect();
     for (line, place) in lines.zip(0..) {
-        let told = line.split_once("..").expect(line).1.split_once(' ').map_or("", |(_, told)| told);
-        let outcome = outcome(&history, history[place].key, told);
+        let answer = line.split_once("..").expect(line).1.split_once(' ').map_or("", |(_, answer)| answer);
+        let outcome = outcome(&history, history[place].key, answer);
         history[place].outcome = if history[place].returned.is_some() { outcome } else { Outcome::Pending };
     }
     for place in 0..history.len() {
@@ -67,12 +67,12 @@ pub(super) fn violations(text: &str, judge: impl Fn(&Past<'_>) -> Verdict) -> St
 }
 
 fn asked(line: &str, id: OpId) -> Operation {
-    let (asked, told) = line.split_once(" @").expect(line);
+    let (asked, timing) = line.split_once(" @").expect(line);
     let (client, deed) = asked.split_once(' ').expect(line);
     let (verb, rest) = deed.split_once(' ').expect(line);
     let step: Step = format!("0 {verb} {client} {rest}").parse().expect(line);
     let Action::Ask(Ask { client, key, action: Some(action), .. }) = step.deed else { panic!("no operation: {line}") };
-    let (invoked, end) = told.split_once("..").expect(line);
+    let (invoked, end) = timing.split_once("..").expect(line);
     let tick = |text: &str| text.parse().map(|ms: u64| Tick(ms * 1_000));
     let returned = end.split(' ').next().and_then(|end| tick(end).ok());
     let invoked = tick(invoked).expect(line);
@@ -81,12 +81,12 @@ fn asked(line: &str, id: OpId) -> Operation {
     Operation { id, client, replica: client, key, action, invoked, received: None, returned, outcome, after }
 }
 
-fn outcome(history: &[Operation], key: Word, told: &str) -> Outcome {
+fn outcome(history: &[Operation], key: Word, answer: &str) -> Outcome {
     let all = |text: &str| match text {
         "nothing" => Vec::new(),
         _ => text.split(" and ").map(|text| seen(history, key, text)).collect(),
     };
-    let (first, rest) = told.split_once(' ').unwrap_or((told, "nothing"));
+    let (first, rest) = answer.split_once(' ').unwrap_or((answer, "nothing"));
     match first {
         "" => Outcome::Pending,
         "done" => Outcome::Done(all(rest)),
@@ -94,7 +94,7 @@ fn outcome(history: &[Operation], key: Word, told: &str) -> Outcome {
         "refused" => Outcome::Refused { n_answers: 1, n_needed: 2 },
         "failed" => Outcome::Failed { n_answers: 1, n_needed: 2 },
         "timed" => Outcome::TimedOut,
-        _ => Outcome::Done(all(told)),
+        _ => Outcome::Done(all(answer)),
     }
 }
 

@@ -258,8 +258,8 @@ mod tests {
     }
 
     /// Within twice the half of a 95 % interval: with fixed seeds it holds or it does not, and for ever.
-    fn agrees(mean: f64, half: f64, expect: f64, what: &str) {
-        assert!((mean - expect).abs() <= 2.0 * half, "{what}: {mean} ± {half} against {expect}");
+    fn agrees(mean: f64, half: f64, expect: f64, label: &str) {
+        assert!((mean - expect).abs() <= 2.0 * half, "{label}: {mean} ± {half} against {expect}");
     }
 
     #[test]

@@ -114,7 +114,7 @@ mod tests {
     }
 
     fn check(sized: Sized, expect: Expect) {
-        let told = format!(
+        let summary = format!(
             "{} shards of {} MB, {} on each of {} nodes\nmove {}, recovery {}\n\
              {} MB on a node, memory {} MB, {} on a node\n",
             sized.n_shards,
@@ -127,7 +127,7 @@ mod tests {
             sized.memory / 1_000_000,
             sized.node_memory / 1_000_000,
         );
-        expect.assert_eq(&told);
+        expect.assert_eq(&summary);
     }
 
     #[test]

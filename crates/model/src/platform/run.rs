@@ -80,14 +80,14 @@ impl<'a> Platform<'a> {
         platform
     }
 
-    fn note(&mut self, what: EventKind) {
-        self.events.push(Event { at_s: self.second, what });
+    fn note(&mut self, kind: EventKind) {
+        self.events.push(Event { at_s: self.second, what: kind });
     }
 
     /// Notes what happened to some pods, if there are any.
-    fn note_some(&mut self, n: usize, what: fn(u8) -> EventKind) {
+    fn note_some(&mut self, n: usize, kind_of: fn(u8) -> EventKind) {
         if n > 0 {
-            self.note(what(n as u8));
+            self.note(kind_of(n as u8));
         }
     }
 
@@ -176,8 +176,8 @@ impl<'a> Platform<'a> {
     }
 
     /// These containers have ended, and start again after their pauses.
-    fn end_containers(&mut self, ended: Vec<usize>, what: fn(u8) -> EventKind) {
-        self.note_some(ended.len(), what);
+    fn end_containers(&mut self, ended: Vec<usize>, kind_of: fn(u8) -> EventKind) {
+        self.note_some(ended.len(), kind_of);
         let (second, start_s) = (self.second, u32::from(self.settings.start_s));
         let mut pauses: Vec<(u16, u8)> = Vec::new();
         for at in ended {

@@ -28,8 +28,8 @@ fn first(outcome: &PlatformOutcome, is_it: fn(&EventKind) -> bool) -> Option<u32
 fn a_silent_node_is_noticed_in_40_to_55_s_and_its_pods_are_replaced_after_340_to_355_s() {
     for (luck_s, noticed_s, deleted_s) in [(0, 55, 355), (15, 40, 340)] {
         let outcome = run(&Settings { luck_s, ..SILENT });
-        assert_eq!(first(&outcome, |what| matches!(what, EventKind::Noticed { .. })), Some(noticed_s));
-        assert_eq!(first(&outcome, |what| matches!(what, EventKind::Deleted { .. })), Some(deleted_s));
+        assert_eq!(first(&outcome, |kind| matches!(kind, EventKind::Noticed { .. })), Some(noticed_s));
+        assert_eq!(first(&outcome, |kind| matches!(kind, EventKind::Deleted { .. })), Some(deleted_s));
         assert_eq!(outcome.answered_after_s(), Some(noticed_s), "a third of the requests fail until then");
         assert_eq!(outcome.whole_after_s(), Some(deleted_s + 30));
         assert_eq!(outcome.felt_ms() / 100, noticed_s * 10 / 3);
@@ -109,7 +109,7 @@ fn a_broken_version_stops_at_eight_old_and_five_new_pods_and_stays_there() {
     let last = outcome.moments.last().expect("a moment");
     let n_new = last.pods.iter().filter(|pod| pod.is_new).count();
     assert_eq!((last.pods.len() - n_new, n_new, outcome.whole_after_s()), (8, 5, None));
-    assert_eq!(first(&outcome, |what| matches!(what, EventKind::Stuck { .. })), Some(601));
+    assert_eq!(first(&outcome, |kind| matches!(kind, EventKind::Stuck { .. })), Some(601));
 }
 
 #[test]
@@ -136,7 +136,7 @@ fn a_probe_that_asks_the_database_restarts_every_pod_though_all_of_them_work() {
     let slow = Settings { trouble: Trouble::Database, ..Settings::DEFAULT };
     assert_eq!(run(&slow).felt_ms(), 0);
     let outcome = run(&Settings { asks_database: true, ..slow });
-    let killed = first(&outcome, |what| matches!(what, EventKind::Killed { .. }));
+    let killed = first(&outcome, |kind| matches!(kind, EventKind::Killed { .. }));
     assert!(killed.is_some_and(|after| (20..30).contains(&after)), "three failures, 10 s apart");
     assert_eq!(outcome.n_working_min(), 0);
     // The harm outlasts its cause.
@@ -232,7 +232,7 @@ proptest! {
         let settings = Settings { trouble: Trouble::Silent, target_percent: None, end_s: 1_800, ..settings };
         prop_assume!(settings.n_nodes > 1 && settings.n_pods >= settings.n_nodes);
         let outcome = run(&settings);
-        let noticed = first(&outcome, |what| matches!(what, EventKind::Noticed { .. }));
+        let noticed = first(&outcome, |kind| matches!(kind, EventKind::Noticed { .. }));
         let [least, most] = unnoticed_s(&settings);
         prop_assert!(noticed.is_some_and(|noticed| (least..=most).contains(&noticed)));
         let [least, most] = answered_s(&settings);

@@ -112,9 +112,9 @@ impl ServiceOutcome {
         self.events.retain(|event| event.at <= settings.end);
     }
 
-    fn tell(&mut self, at: Tick, what: EventKind) {
+    fn tell(&mut self, at: Tick, kind: EventKind) {
         let place = self.events.partition_point(|event| event.at <= at);
-        self.events.insert(place, Event { at, what });
+        self.events.insert(place, Event { at, what: kind });
     }
 
     fn is_bad(second: &[Slot]) -> bool {

@@ -200,17 +200,17 @@ impl ServiceJob {
     fn with_breaker<T>(&mut self, act: impl FnOnce(&mut Switch) -> T) -> Option<T> {
         let breaker = self.breaker.as_mut()?;
         let before = breaker.state;
-        let said = act(breaker);
+        let result = act(breaker);
         let after = breaker.state;
         if before != after {
-            let what = match after {
+            let kind = match after {
                 State::Closed => EventKind::Closed,
                 State::Open => EventKind::Opened,
                 State::HalfOpen => EventKind::HalfOpen,
             };
-            self.outcome.events.push(Event { at: self.now, what });
+            self.outcome.events.push(Event { at: self.now, what: kind });
         }
-        Some(said)
+        Some(result)
     }
 
     /// A try has failed: its caller tries again or gives up.

@@ -63,9 +63,9 @@ fn a_queue_is_never_longer_than_its_limit() {
 #[test]
 fn a_run_tells_what_happened_in_order() {
     let outcome = job::run(ServiceJob::new(&Settings { breaker: Some(Breaker::Polly), ..Settings::DEFAULT }));
-    let told: Vec<String> = outcome.events.iter().map(|event| event.what.to_string()).collect();
-    assert_eq!(told.first().map(String::as_str), Some("the service stops"));
-    assert_eq!(told.last().map(String::as_str), Some("people get answers again"), "{told:#?}");
+    let sentences: Vec<String> = outcome.events.iter().map(|event| event.what.to_string()).collect();
+    assert_eq!(sentences.first().map(String::as_str), Some("the service stops"));
+    assert_eq!(sentences.last().map(String::as_str), Some("people get answers again"), "{sentences:#?}");
     assert!(outcome.events.is_sorted_by_key(|event| event.at));
     assert!(outcome.events.iter().any(|event| event.what == EventKind::HalfOpen));
 }

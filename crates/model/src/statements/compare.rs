@@ -67,7 +67,7 @@ pub(super) fn differences(execution: &Execution, table: &Table, setting: &Settin
         let causes = SUBSETS.iter().zip(&tried).find(|(_, left)| agrees(left)).map(|(causes, _)| causes.to_vec());
         causes.unwrap_or_else(|| vec![otherwise])
     };
-    let told = |u: &Unequal| Difference {
+    let difference = |u: &Unequal| Difference {
         replica,
         row: u.row,
         column: u.column,
@@ -75,7 +75,7 @@ pub(super) fn differences(execution: &Execution, table: &Table, setting: &Settin
         follower: u.follower,
         causes: explained(u),
     };
-    unequal.iter().map(told).collect()
+    unequal.iter().map(difference).collect()
 }
 
 /// What may be given to a follower, the fewest first.

@@ -302,7 +302,9 @@ mod tests {
                 assert_eq!((n_half, n_lost), (0, 0), "{steps:?}");
                 n_safe += 1;
             }
-            if place(Tell).is_some_and(|told| !steps[..told].iter().any(|step| matches!(step, ForceLog | ForcePages))) {
+            if place(Tell)
+                .is_some_and(|tell_at| !steps[..tell_at].iter().any(|step| matches!(step, ForceLog | ForcePages)))
+            {
                 assert!(n_lost > 0, "nothing was forced before “saved”: {steps:?}");
             }
         });

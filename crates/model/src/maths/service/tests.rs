@@ -54,8 +54,8 @@ fn response_times_are_those_of_a_simulated_queue() {
         seed: 7,
     };
     let simulated = job::run(Simulation::new(&setup)).times.quantile(990_000).0;
-    let said = EXAMPLE.p99().expect("it holds").0;
-    assert!(said.abs_diff(simulated) * 50 < simulated, "{said} said, {simulated} simulated");
+    let calculated = EXAMPLE.p99().expect("it holds").0;
+    assert!(calculated.abs_diff(simulated) * 50 < simulated, "{calculated} said, {simulated} simulated");
 }
 
 #[test]
@@ -102,18 +102,21 @@ fn a_hundred_services_answer_as_fast_as_their_queues() {
             ..Setup::DEFAULT
         };
         let simulated = job::run(Simulation::paced(&Paced { setup, per_s: Some(service.load) }));
-        let said = service.responses().expect("it holds");
+        let responses = service.responses().expect("it holds");
         let needed = f64::from(service.load) * service.work.0 as f64 / 1e6;
-        assert!((said.waits() - waits(service.servers, needed)).abs() < 1e-9, "{service:?}");
+        assert!((responses.waits() - waits(service.servers, needed)).abs() < 1e-9, "{service:?}");
         let mean = mean_response(&simulated).expect("ten batches");
         // Close to its limit, a queue wanders for longer than a run lasts.
         let is_calm = needed < 0.9 * f64::from(service.servers);
-        assert!(!is_calm || (mean.value - said.mean_us()).abs() < 2.5 * mean.half, "{service:?}: {mean:?}");
+        assert!(!is_calm || (mean.value - responses.mean_us()).abs() < 2.5 * mean.half, "{service:?}: {mean:?}");
         let slower = simulated.times.slower_ppm(service.p99().expect("it holds"));
         assert!(!is_calm || (5_000..20_000).contains(&slower), "{service:?}: {slower} ppm took longer");
         let late = simulated.times.slower_ppm(service.timeout) / 1_000;
-        let said = service.late_permille().expect("it holds");
-        assert!(!is_calm || late.abs_diff(said) <= 3 + said / 3, "{service:?}: {late} ‰ instead of {said}");
+        let calculated = service.late_permille().expect("it holds");
+        assert!(
+            !is_calm || late.abs_diff(calculated) <= 3 + calculated / 3,
+            "{service:?}: {late} ‰ instead of {calculated}"
+        );
     }
 }
 

@@ -117,8 +117,8 @@ impl<'a> Cluster<'a> {
         self.outcome
     }
 
-    fn note(&mut self, what: EventKind) {
-        self.outcome.events.push(Event { at_s: self.second, what });
+    fn note(&mut self, kind: EventKind) {
+        self.outcome.events.push(Event { at_s: self.second, what: kind });
     }
 
     /// The trouble begins and ends.

@@ -84,12 +84,12 @@ impl fmt::Display for EventKind {
             EventKind::Settled => write!(f, "every shard has its copy again, and the shards are spread evenly"),
             EventKind::Looks => write!(f, "the human looks"),
             EventKind::Orders { node, order } => {
-                let what = match order {
+                let action = match order {
                     Order::Wait => "leaves it alone",
                     Order::Shed => "makes it refuse extra requests",
                     Order::AddNode => "adds a server",
                 };
-                write!(f, "server {} is only slow: the human {what}", letters(node.into()))
+                write!(f, "server {} is only slow: the human {action}", letters(node.into()))
             }
             EventKind::FindsDown { node } => {
                 write!(f, "server {} is dead: the human gives its shards to the others", letters(node.into()))

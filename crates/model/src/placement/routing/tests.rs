@@ -72,10 +72,10 @@ fn a_redirected_router_learns_and_one_whose_requests_are_forwarded_does_not() {
 
 #[test]
 fn who_is_told_of_moves_is_hardly_ever_wrong() {
-    let told = run(&Routing { refresh_s: 0, ..Routing::DEFAULT });
+    let notified = run(&Routing { refresh_s: 0, ..Routing::DEFAULT });
     let reads = run(&Routing { refresh_s: 30, ..Routing::DEFAULT });
-    assert!(told.total.n_wrong * 50 < reads.total.n_wrong, "{:?} {:?}", told.total, reads.total);
-    assert_eq!(told.n_table_reads, 60 * 50, "each of fifty clients hears of each of sixty moves");
+    assert!(notified.total.n_wrong * 50 < reads.total.n_wrong, "{:?} {:?}", notified.total, reads.total);
+    assert_eq!(notified.n_table_reads, 60 * 50, "each of fifty clients hears of each of sixty moves");
 }
 
 #[test]

@@ -242,9 +242,9 @@ impl CrashRun<'_> {
         for _ in 0..self.of.swim.n_told {
             let Some(news) = self.nodes[at_node].rumour else { return };
             // One draw in so many goes to the dead node: here to itself.
-            let told = self.below(self.nodes.len() as u64) as usize;
-            if told != at_node {
-                self.expect(at + WAY, news, told);
+            let receiver = self.below(self.nodes.len() as u64) as usize;
+            if receiver != at_node {
+                self.expect(at + WAY, news, receiver);
             }
             let node = &mut self.nodes[at_node];
             node.n_told += 1;

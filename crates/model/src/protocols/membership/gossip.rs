@@ -115,8 +115,8 @@ impl Membership {
             let member = &replica.members[usize::from(*peer)];
             member.state != State::Dead || out.clock < member.since + TO_THE_DEAD
         };
-        let told = drawn(out.peers().filter(is_told).collect(), swim.n_told.into(), out);
-        for peer in told {
+        let receivers = drawn(out.peers().filter(is_told).collect(), swim.n_told.into(), out);
+        for peer in receivers {
             let news = self.news(replica);
             if !news.is_empty() {
                 out.send(peer, Message::Gossip(news));

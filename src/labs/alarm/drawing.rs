@@ -98,7 +98,7 @@ impl Drawing {
 
     fn ben(&self, moment: &Moment) -> Html {
         let Layout { ben: [x, y], told, is_tall, .. } = *self.layout;
-        let ((mood, answer), said) =
+        let ((mood, answer), lines_of) =
             (moment.answer, |answer: &'static str| [AttrValue::from(answer), AttrValue::default()]);
         let (scale, size, speaker) = match is_tall {
             true => ("0.8", [94, 32], Speaker::Left),
@@ -107,7 +107,7 @@ impl Drawing {
         html! {
             <>
                 { person(1, [x, y], scale, mood) }
-                { says(told, size, speaker, mood, if is_tall { 14 } else { 20 }, said(answer)) }
+                { says(told, size, speaker, mood, if is_tall { 14 } else { 20 }, lines_of(answer)) }
                 { text("", [x, y + 74], 20, if is_tall { "" } else { words::BEN }) }
             </>
         }
@@ -121,12 +121,12 @@ impl Drawing {
         // The lines below the chart belong to it.
         let frame = [left, right, top, bottom + BELOW[1] - MARGIN];
         let [lines, now] = reached(playhead, [at, self.settings.end], frame, self.lines());
-        let level = |(said, y): &(String, i32)| {
-            html! { <key={*y}>{ text("end soft", [left - 8, y + 5], size, said.clone()) }</> }
+        let level = |(label, y): &(String, i32)| {
+            html! { <key={*y}>{ text("end soft", [left - 8, y + 5], size, label.clone()) }</> }
         };
-        let time = |(said, x): &(String, i32)| {
+        let time = |(label, x): &(String, i32)| {
             let class = if *x + 30 > right { "end soft" } else { "soft" };
-            html! { <key={*x}>{ text(class, [*x, bottom + 46], size, said.clone()) }</> }
+            html! { <key={*x}>{ text(class, [*x, bottom + 46], size, label.clone()) }</> }
         };
         html! {
             <g class="over-time">
@@ -149,11 +149,11 @@ impl Drawing {
     /// What is said of the first call, once it has come: beside its line, where there is more room.
     fn call(&self, at: Tick, size: i32) -> Html {
         let Layout { chart: [_, right, top, bottom], .. } = *self.layout;
-        let Some((_, x, said)) = self.curves.call.as_ref().filter(|(from, ..)| *from <= at) else {
+        let Some((_, x, label)) = self.curves.call.as_ref().filter(|(from, ..)| *from <= at) else {
             return text("", [0, 0], size, "");
         };
         let (class, beside) = if x * 3 > right * 2 { ("end bad halo", x - 8) } else { ("start bad halo", x + 8) };
-        text(class, [beside, (top + bottom) / 2 + 18], size, said.clone())
+        text(class, [beside, (top + bottom) / 2 + 18], size, label.clone())
     }
 
     /// What is seen once the playhead has come there.

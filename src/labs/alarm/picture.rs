@@ -105,8 +105,8 @@ pub fn moment(settings: &Settings, outcome: &AlarmOutcome, at: Tick) -> Moment {
         _ if is_bad => (Mood::Calm, words::SOME_FAIL),
         _ => (Mood::Good, words::WORKS),
     };
-    let said = words::moment(at, failing_ppm, left_permille, is_called, &watches);
-    Moment { said, left_permille, watches, answer, mood, says }
+    let description = words::moment(at, failing_ppm, left_permille, is_called, &watches);
+    Moment { said: description, left_permille, watches, answer, mood, says }
 }
 
 /// From so many failures in a million on, a request is expected to fail.

@@ -139,15 +139,15 @@ pub fn watch(rule: &Rule, has_short: bool, is_ringing: bool) -> [String; 2] {
 pub fn moment(at: Tick, failing_ppm: u32, left_permille: u32, is_called: bool, watches: &[Watch]) -> String {
     let phone = if is_called { "Ana’s phone rings" } else { "Ana sleeps" };
     let left = left(left_permille);
-    let mut said = format!(
+    let mut description = format!(
         "After {}, {} of the requests fail. {left} of the errors are left that may happen in a month. {phone}.",
         span(at),
         share(failing_ppm)
     );
     for Watch { says, .. } in watches.iter().filter(|watch| watch.is_ringing) {
-        said += &format!(" {}.", says.join(" "));
+        description += &format!(" {}.", says.join(" "));
     }
-    said
+    description
 }
 
 /// What is left of a month's errors.
@@ -208,7 +208,7 @@ pub fn verdicts(facts: &Facts) -> Vec<VerdictLine> {
     };
     let judged = |is_kept: bool| if is_kept { Standing::Kept } else { Standing::Broken };
     let used = permille(facts.used_permille);
-    let (woken, said) = match (facts.trouble, facts.called_after) {
+    let (woken, finding) = match (facts.trouble, facts.called_after) {
         (None, _) => (Standing::NotTested, "No more requests fail than may.".to_owned()),
         (_, Some(after)) => (Standing::Kept, format!("Somebody was woken after {}.", span(after))),
         (_, None) => (
@@ -223,7 +223,7 @@ pub fn verdicts(facts: &Facts) -> Vec<VerdictLine> {
     };
     let nothing_at = facts.calls.iter().map(|[from, _]| *from).find(|_| facts.n_for_nothing > 0);
     let mut lines = vec![
-        line("Much trouble wakes somebody", woken, said, facts.trouble.map(|[_, until]| until)),
+        line("Much trouble wakes somebody", woken, finding, facts.trouble.map(|[_, until]| until)),
         line(
             "The alarm ends soon after the errors",
             ended,

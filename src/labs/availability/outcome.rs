@@ -107,18 +107,18 @@ pub fn drawn(placed: &Placed, direction: Direction, lines: &[String; 2]) -> Html
 /// Ana where the path begins.
 pub fn ana(vm: &PictureVm, direction: Direction) -> Html {
     let (x, y) = vm.ends[0];
-    let said = || [AttrValue::from(words::ORDER), AttrValue::default()];
+    let order = || [AttrValue::from(words::ORDER), AttrValue::default()];
     let drawn = match direction {
         Direction::Across => html! {
             <>
                 { person(0, [x - 62, y + 14], "1", Mood::Good) }
-                { says([x - 62, y - 60], [116, 34], Speaker::Below, Mood::Good, 17, said()) }
+                { says([x - 62, y - 60], [116, 34], Speaker::Below, Mood::Good, 17, order()) }
             </>
         },
         Direction::Down => html! {
             <>
                 { person(0, [x, y - 40], "0.64", Mood::Good) }
-                { says([x + 92, y - 42], [100, 30], Speaker::Left, Mood::Good, 16, said()) }
+                { says([x + 92, y - 42], [100, 30], Speaker::Left, Mood::Good, 16, order()) }
             </>
         },
     };

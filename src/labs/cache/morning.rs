@@ -217,7 +217,7 @@ impl Moment<'_> {
         let size = 2 * self.card();
         let inner = || std::iter::once([x + (width - size) / 2, y + 34]);
         let middle = x + width / 2;
-        let (class, said) = match is_vain {
+        let (class, caption) = match is_vain {
             true => ("bad", words::FOR_NOBODY.to_owned()),
             false => ("", words::capacity(self.config.capacity)),
         };
@@ -227,7 +227,7 @@ impl Moment<'_> {
                 { label("name", [middle, y + 22], words::DATABASE) }
                 <path class={if is_vain { "stale" } else { "full" }} d={squares(&mut inner(), size)} />
                 <path class="stroke" d={if is_vain { strokes(&mut inner(), size) } else { String::new() }} />
-                { label(class, [middle, y + height + 16], said) }
+                { label(class, [middle, y + height + 16], caption) }
             </g>
         }
     }
@@ -298,7 +298,7 @@ impl Moment<'_> {
         let permille = |part: u32| (u64::from(part) * 1_000 / u64::from(asked.max(1))) as u32;
         let is_late = now > END_S * 6 / 10;
         let (x, class) = if is_late { (self.x(now) - 8, "end") } else { (self.x(now) + 8, "start") };
-        let name = |part: u32, said: &'static str| label(class, [x, self.y(permille(part)) + 18], said);
+        let name = |part: u32, caption: &'static str| label(class, [x, self.y(permille(part)) + 18], caption);
         // Where nearly all answers are the cache's, the lines are one.
         let is_apart = permille(in_time - hits) > 100;
         html! {

@@ -31,19 +31,19 @@ pub fn picture(names: &[&str], rule: Rule, asked: &[Asked], is_narrow: bool) -> 
             };
             cell(at, [x, y + CELL * (at as i32 + 1) + GAP], class, key.map(name).unwrap_or_default())
         };
-        let said = if asked.is_hit { words::HIT } else { "" };
+        let hit_tag = if asked.is_hit { words::HIT } else { "" };
         html! {
             <g key={at}>
                 { cell(0, [x, y], if asked.is_hit { "hit" } else { "asked" }, name(asked.key)) }
                 <g>{ for asked.places.iter().enumerate().map(place) }</g>
-                <text class="said" x={(x + CELL / 2 - 2).to_string()} y={(y + band - 11).to_string()}>{ said }</text>
+                <text class="said" x={(x + CELL / 2 - 2).to_string()} y={(y + band - 11).to_string()}>{ hit_tag }</text>
             </g>
         }
     };
-    let said = words::steps(rule, asked);
+    let heading = words::steps(rule, asked);
     html! {
-        <svg class="typed" viewBox={format!("0 0 {width} {height}")} role="img" aria-label={said.clone()}>
-            <text class="head" x={LEFT.to_string()} y="20">{ said }</text>
+        <svg class="typed" viewBox={format!("0 0 {width} {height}")} role="img" aria-label={heading.clone()}>
+            <text class="head" x={LEFT.to_string()} y="20">{ heading }</text>
             { for asked.iter().enumerate().map(column) }
         </svg>
     }

@@ -37,9 +37,9 @@ pub fn condition(name: &str, value: &str, config: &CapConfig, all: &All) -> Opti
     if let Some(broken) = goal::condition(name, value, config, &side.account.experiment) {
         return Some(broken);
     }
-    let (said, now) = count(subject, config, all)?;
+    let (counted, now) = count(subject, config, all)?;
     let relation = if relation == Relation::Max { labels::AT_MOST } else { labels::AT_LEAST };
-    Some(Condition { words: labels::goal(said, relation, value, &now.to_string()), is_met: is_met(now) })
+    Some(Condition { words: labels::goal(counted, relation, value, &now.to_string()), is_met: is_met(now) })
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -341,11 +341,11 @@ mod tests {
     #[test]
     fn each_client_is_told_what_it_saw() {
         let (_, all) = all("");
-        let said = |run: &SideRun| -> Vec<String> {
+        let answers = |run: &SideRun| -> Vec<String> {
             let saw = |operation: &Operation| format!("{} → {}", request(operation), saw(&run.account, operation).1);
             run.account.operations().iter().map(saw).collect()
         };
-        let check = |run: &SideRun, expect: Expect| expect.assert_eq(&said(run).join("\n"));
+        let check = |run: &SideRun, expect: Expect| expect.assert_eq(&answers(run).join("\n"));
         check(
             &all.cp,
             expect![[r#"

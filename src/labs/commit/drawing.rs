@@ -75,7 +75,7 @@ pub fn drawing(plan: &Plan, runs: &[CommitRun], is_narrow: bool) -> Html {
 impl Frame {
     fn row(&self, plan: &Plan, run: &CommitRun, at: usize) -> Html {
         let y = self.head + self.pitch * at as i32 + self.coordinator[1] / 2 + 6;
-        let [coordinator, a, b, said] = self.places;
+        let [coordinator, a, b, outcome_x] = self.places;
         let class = if run.is_whole() && !run.has_waiting() { "start good" } else { "start bad" };
         let baseline = y + self.letters[2] / 3;
         let has_refused = plan.has_refusal && run.crash.is_none_or(|at| at > 1);
@@ -86,7 +86,7 @@ impl Frame {
                 <g class="later">
                     { self.bank(run.fates[0], ["−80", ""], [a, y]) }
                     { self.bank(run.fates[1], ["+80", if has_refused { "no" } else { "" }], [b, y]) }
-                    { text(class, [said, baseline], self.letters[2], words::outcome(run)) }
+                    { text(class, [outcome_x, baseline], self.letters[2], words::outcome(run)) }
                 </g>
             </g>
         }
@@ -116,7 +116,7 @@ impl Frame {
             let [at, size, corner] = [at, size, corner].map(|n| n.to_string());
             html! { <rect {class} x={at.clone()} y={at} width={size.clone()} height={size} rx={corner} /> }
         };
-        let (class, said) = match step {
+        let (class, symbol) = match step {
             _ if !is_done => ("", card("free")),
             Step::Ask(who) => {
                 let asked = format!("{}?", words::letter(who));
@@ -131,12 +131,12 @@ impl Frame {
                 ("value", html! { <>{ card("") }{ text("", [0, letter / 3], letter, words::letter(who)) }</> })
             }
         };
-        html! { <g {class} transform={format!("translate({x} {y})")}>{ said }</g> }
+        html! { <g {class} transform={format!("translate({x} {y})")}>{ symbol }</g> }
     }
 
     /// A bank, and whether the money has moved there: what is said if it has, and if it has not.
     fn bank(&self, fate: Fate, [changed, unchanged]: [&'static str; 2], [x, y]: [i32; 2]) -> Html {
-        let (class, said) = match fate {
+        let (class, balance) = match fate {
             Fate::Changed => ("value", changed),
             Fate::Unchanged => ("", unchanged),
             Fate::Waits => ("value old", "?"),
@@ -148,7 +148,7 @@ impl Frame {
                 <g {class} transform={format!("translate({x} {y})")}>
                     <rect class={if fate == Fate::Unchanged { "free" } else { "" }} x={(-width / 2).to_string()}
                         y={(-height / 2).to_string()} width={width.to_string()} height={height.to_string()} rx="3" />
-                    { text("", [0, self.letters[1] / 3 + 1], self.letters[1] + 2, said) }
+                    { text("", [0, self.letters[1] / 3 + 1], self.letters[1] + 2, balance) }
                 </g>
             </g>
         }
@@ -157,14 +157,14 @@ impl Frame {
     /// While there is one row alone: what the marks stand for.
     fn meaning(&self) -> Html {
         let is_wide = self.width > 600;
-        let part = |(at, (step, said)): (usize, (Step, &'static str))| {
+        let part = |(at, (step, label)): (usize, (Step, &'static str))| {
             let (at, size) = (at as i32, self.mark * 2);
             let (place, below, class) = match is_wide {
                 true => ([170 + 280 * at, 310], [170 + 280 * at, 310 + size], ""),
                 false => ([62, 160 + 76 * at], [108, 166 + 76 * at], "start"),
             };
             let mark = self.mark(step, place, size, true);
-            html! { <g key={at}>{ mark }{ text(class, below, self.letters[2], said) }</g> }
+            html! { <g key={at}>{ mark }{ text(class, below, self.letters[2], label) }</g> }
         };
         let parts = [(STEPS[0], "Can you do it?"), (STEPS[2], "Write the decision"), (STEPS[3], "Do it")];
         html! { <g class="meaning">{ for parts.into_iter().enumerate().map(part) }</g> }

@@ -230,7 +230,7 @@ fn waiting(plan: &Plan, asked: &Asked, view: &View) -> Html {
                 height={height.to_string()} />
         }
     };
-    let said = text("start said", [x, below], small, briefly(&asked.says, 12));
+    let speech = text("start said", [x, below], small, briefly(&asked.says, 12));
     let playhead = view.playhead.filter(|_| IS_LIVE && asked.feeling == Feeling::Waits);
     if let Some(playhead) = playhead {
         let (rect, number) = (NodeRef::default(), NodeRef::default());
@@ -240,7 +240,7 @@ fn waiting(plan: &Plan, asked: &Asked, view: &View) -> Html {
                 { bar(rect) }
                 <text ref={number} class="start" x={x.to_string()} y={above.to_string()}
                     font-size={large.to_string()} />
-                { said }
+                { speech }
             </g>
         };
     }
@@ -254,7 +254,7 @@ fn waiting(plan: &Plan, asked: &Asked, view: &View) -> Html {
         <g key="waited" {class}>
             { bar(NodeRef::default()) }
             { text("start", [x, above], large, words::ms(waited)) }
-            { said }
+            { speech }
             { crack }
         </g>
     }
@@ -347,13 +347,13 @@ fn shelf(plan: &Plan, server: &Server, has_note: bool) -> Html {
     html! { <>{ for (0..n).zip(&server.held).map(card_at) }</> }
 }
 
-fn card([x, y]: [i32; 2], [width, height]: [i32; 2], letters: i32, said: &str, is_old: bool) -> Html {
+fn card([x, y]: [i32; 2], [width, height]: [i32; 2], letters: i32, label: &str, is_old: bool) -> Html {
     let n_max = (width / (letters / 2)).max(2) as usize;
     html! {
         <g class={if is_old { "value old" } else { "value" }}>
             <rect x={(x - width / 2).to_string()} y={(y - height / 2).to_string()} width={width.to_string()}
                 height={height.to_string()} rx="3" />
-            { text("", [x, y + letters * 7 / 20], letters, fitting(said, "=", n_max)) }
+            { text("", [x, y + letters * 7 / 20], letters, fitting(label, "=", n_max)) }
         </g>
     }
 }

@@ -142,13 +142,13 @@ fn has_broken(system: &System, property: Property, op: OpId) -> bool {
 fn asked(system: &System, held: &[(Vec<Holding>, bool)], operation: &Operation, at: Tick) -> Asked {
     let Operation { id, invoked: from, .. } = *operation;
     let until = operation.returned.filter(|returned| *returned <= at);
-    let said = speech(operation, until.is_some());
+    let utterance = speech(operation, until.is_some());
     let (feeling, says) = match until {
-        None => (Feeling::Waits, said),
-        Some(_) if !operation.outcome.is_answer() => (Feeling::Unanswered, said),
+        None => (Feeling::Waits, utterance),
+        Some(_) if !operation.outcome.is_answer() => (Feeling::Unanswered, utterance),
         Some(_) if is_lost(system, held, operation, at) => (Feeling::Wronged, words::lost(operation)),
-        Some(_) if has_broken(system, Property::NoStaleRead, id) => (Feeling::Wronged, words::old(&said)),
-        Some(_) => (Feeling::Fine, replaced(system, held, operation).unwrap_or(said)),
+        Some(_) if has_broken(system, Property::NoStaleRead, id) => (Feeling::Wronged, words::old(&utterance)),
+        Some(_) => (Feeling::Fine, replaced(system, held, operation).unwrap_or(utterance)),
     };
     Asked { from, until, feeling, says }
 }

@@ -93,8 +93,8 @@ pub fn lost(write: &Operation) -> String {
 }
 
 /// What is said of a read, such as `Got 1`, that missed a newer value.
-pub fn old(said: &str) -> String {
-    said.replacen("Got ", "Got old ", 1)
+pub fn old(speech: &str) -> String {
+    speech.replacen("Got ", "Got old ", 1)
 }
 
 /// What is said of a write that another one has replaced.
@@ -105,7 +105,7 @@ pub fn replaced(write: &Operation, by: &Value) -> String {
 /// `x=2`, or for what adds to a value, what it adds.
 fn written(write: &Operation) -> String {
     let about = write.action.about(write.key);
-    about.split_once(' ').map_or(about.as_str(), |(_, what)| what).to_owned()
+    about.split_once(' ').map_or(about.as_str(), |(_, operand)| operand).to_owned()
 }
 
 /// What is wrong with a server, in a word or two; nothing for a sound one.
@@ -279,12 +279,12 @@ pub fn report(config: &FamiliesConfig, run: &FamiliesRun) -> String {
         format!("Throughput at most: {}", limit(config)),
     ];
     for (of, side) in FAMILIES.into_iter().zip(&run.sides) {
-        let mut told = vec![protocol(config, of)];
-        told.extend(MEASURES.map(|by| format!("{}: {}", measure(by), value(config, of, side, by))));
-        told.extend(side.conflicts.iter().map(|conflict| words::conflict(conflict, side.operations())));
-        told.extend(words::outcome(&side.experiment));
-        told.extend(words::log(&side.experiment));
-        lines.extend(told.into_iter().map(|line| format!("{}: {line}", family(of))));
+        let mut family_lines = vec![protocol(config, of)];
+        family_lines.extend(MEASURES.map(|by| format!("{}: {}", measure(by), value(config, of, side, by))));
+        family_lines.extend(side.conflicts.iter().map(|conflict| words::conflict(conflict, side.operations())));
+        family_lines.extend(words::outcome(&side.experiment));
+        family_lines.extend(words::log(&side.experiment));
+        lines.extend(family_lines.into_iter().map(|line| format!("{}: {line}", family(of))));
     }
     // Authors write plain spaces.
     lines.join("\n").replace('\u{a0}', " ")

@@ -121,7 +121,7 @@ impl Frame {
             same if same == sent => ("", words::letter(same)),
             other => ("bad", words::letter(other)),
         };
-        let letter = |class, x, said| text(class, [x, y + size / 3], size, said);
+        let letter = |class, x, glyph| text(class, [x, y + size / 3], size, glyph);
         html! {
             <g key={at}>
                 { letter("", self.letters[0], words::letter(sent)) }
@@ -133,7 +133,7 @@ impl Frame {
 
     fn bit(&self, config: &FlipsConfig, number: u32, y: i32, is_lost: bool) -> Html {
         let is_in = |bits: u64| bits & mask(number) != 0;
-        let (class, said) = match is_in(config.message ^ config.flips) {
+        let (class, digit) = match is_in(config.message ^ config.flips) {
             _ if is_lost => ("bit lost", ""),
             true if is_in(config.flips) => ("bit flipped", "1"),
             false if is_in(config.flips) => ("bit flipped", "0"),
@@ -146,7 +146,7 @@ impl Frame {
         html! {
             <g key={number} {class}>
                 { rect("", [x - width / 2, y - height / 2], [width, height]) }
-                { text("", [x, y + size / 3 + 1], size, said) }
+                { text("", [x, y + size / 3 + 1], size, digit) }
             </g>
         }
     }
@@ -189,7 +189,7 @@ impl Frame {
     /// What the bank reads, if it trusts the message.
     fn card(&self, judged: &Judged, y: i32) -> Html {
         let [width, height] = self.card_size;
-        let (class, said) = match judged.trusted {
+        let (class, verdict) = match judged.trusted {
             None => ("asks", words::ASKS.to_owned()),
             Some(message) if judged.outcome.is_fooled() => ("wrong", words::message(message)),
             Some(message) => ("value", words::message(message)),
@@ -198,7 +198,7 @@ impl Frame {
         html! {
             <g {class}>
                 { rect("", [self.card - width / 2, y - height / 2], [width, height]) }
-                { text("", [self.card, y + size / 3], size, said) }
+                { text("", [self.card, y + size / 3], size, verdict) }
             </g>
         }
     }

@@ -164,7 +164,7 @@ impl Drawing {
             let class = if *x + 20 > right { "end soft" } else { "soft" };
             html! { <key={*x}>{ text(class, [*x, bottom + if is_tall { 17 } else { 21 }], size - 1, time.clone()) }</> }
         };
-        let beside = |y: i32, said: &'static str| text("end soft", [left - 9, y], size, said);
+        let beside = |y: i32, label: &'static str| text("end soft", [left - 9, y], size, label);
         html! {
             <g>
                 { beside(bars_y + bars_height / 2 + 6, if is_tall { "" } else { words::KUBERNETES }) }
@@ -181,7 +181,7 @@ impl Drawing {
     fn lines(&self, size: i32) -> Html {
         let Curves { answered_area, answered, missing, bars, notes, .. } = &self.curves;
         let [y, height] = self.layout.bars;
-        let bar = |(at, (doing, x, width, said)): (usize, &(Doing, i32, i32, String))| {
+        let bar = |(at, (doing, x, width, label)): (usize, &(Doing, i32, i32, String))| {
             let class = match doing {
                 Doing::NotNoticing => "bar felt",
                 Doing::Making { .. } | Doing::Restarting => "bar works",
@@ -191,12 +191,12 @@ impl Drawing {
                 <g key={at}>
                     <rect {class} x={x.to_string()} y={y.to_string()} width={width.to_string()}
                         height={height.to_string()} rx="3" />
-                    { text("", [x + width / 2, y + height / 2 + 5], size, said.clone()) }
+                    { text("", [x + width / 2, y + height / 2 + 5], size, label.clone()) }
                 </g>
             }
         };
-        let note = |(at, (said, place)): (usize, &(String, [i32; 2]))| {
-            html! { <key={at}>{ text("bad halo", *place, size, said.clone()) }</> }
+        let note = |(at, (label, place)): (usize, &(String, [i32; 2]))| {
+            html! { <key={at}>{ text("bad halo", *place, size, label.clone()) }</> }
         };
         html! {
             <>

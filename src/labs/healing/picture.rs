@@ -83,11 +83,11 @@ pub fn curves(settings: &Settings, outcome: &PlatformOutcome, layout: &Layout) -
         answered += &format!("H{from_x}V{low}H{to_x}");
         let strokes = (from_x..to_x).filter(|x| x % 6 == 0 && low > top + 1);
         missing.extend(strokes.map(|x| format!("M{x} {top}V{low}")));
-        let said = words::part(failed);
-        if failed >= 20 && to_x - from_x > said.chars().count() as i32 * letter {
+        let note = words::part(failed);
+        if failed >= 20 && to_x - from_x > note.chars().count() as i32 * letter {
             // Below the line, if there is no room above it.
             let y = if low - top < 24 { low + 20 } else { (top + low) / 2 + 6 };
-            notes.push((said, [(from_x + to_x) / 2, y]));
+            notes.push((note, [(from_x + to_x) / 2, y]));
         }
     }
     Curves {
@@ -106,9 +106,9 @@ fn spans<T: PartialEq>(moments: &[Moment], of: impl Fn(usize, &Moment) -> Option
     let mut since: Option<(usize, T)> = None;
     for (second, moment) in moments.iter().enumerate() {
         let now = of(second, moment);
-        if since.as_ref().map(|(_, what)| what) != now.as_ref() {
+        if since.as_ref().map(|(_, activity)| activity) != now.as_ref() {
             spans.extend(since.take().map(|(from, _)| [from, second]));
-            since = now.map(|what| (second, what));
+            since = now.map(|activity| (second, activity));
         }
     }
     spans.extend(since.map(|(from, _)| [from, moments.len()]));
@@ -140,16 +140,16 @@ fn bars(
 ) -> Vec<(Doing, i32, i32, String)> {
     let spans = spans(&outcome.moments, |_, moment| doing(settings, moment));
     let bar = |[from, to]: [usize; 2]| {
-        let mut what = doing(settings, &outcome.moments[from])?;
-        if let Doing::Making { n } = &mut what {
+        let mut activity = doing(settings, &outcome.moments[from])?;
+        if let Doing::Making { n } = &mut activity {
             // They are made in the second before.
             let made = outcome.events.iter().filter(|event| (from - 1..to).contains(&(event.at_s as usize)));
             *n = made.map(|event| if let EventKind::Made { n } = event.what { n.into() } else { 0 }).sum();
         }
         let width = (x(to) - x(from) - 2).max(2);
-        let said = words::doing(what, (to - from) as u32);
-        let said = said.into_iter().find(|said| said.chars().count() as i32 * letter + 6 <= width);
-        Some((what, x(from) + 1, width, said.unwrap_or_default()))
+        let labels = words::doing(activity, (to - from) as u32);
+        let label = labels.into_iter().find(|label| label.chars().count() as i32 * letter + 6 <= width);
+        Some((activity, x(from) + 1, width, label.unwrap_or_default()))
     };
     spans.into_iter().filter_map(bar).collect()
 }
@@ -171,7 +171,7 @@ mod tests {
     const SILENT: Settings = Settings { n_pods: 9, end_s: 480, ..Settings::DEFAULT };
 
     fn said(settings: &Settings, layout: &Layout) -> Vec<String> {
-        curves(settings, &run(settings), layout).bars.into_iter().map(|(.., said)| said).collect()
+        curves(settings, &run(settings), layout).bars.into_iter().map(|(.., label)| label).collect()
     }
 
     #[test]
@@ -180,7 +180,7 @@ mod tests {
         assert_eq!(said(&SILENT, &TALL), ["55\u{a0}s", "waits 5 minutes", ""]);
         let busy = Settings { busy_permille: 800, ..SILENT };
         let notes = curves(&busy, &run(&busy), &WIDE).notes;
-        assert_eq!(notes.iter().map(|(said, _)| said.as_str()).collect::<Vec<_>>(), ["1 in 3 fails", "1 in 6 fails"]);
+        assert_eq!(notes.iter().map(|(note, _)| note.as_str()).collect::<Vec<_>>(), ["1 in 3 fails", "1 in 6 fails"]);
     }
 
     #[test]

@@ -121,24 +121,24 @@ pub fn doing(doing: Doing, for_s: u32) -> [String; 3] {
 /// The picture at a moment, in sentences.
 pub fn moment(settings: &Settings, moment: &Moment) -> String {
     let count = |stage: Stage| moment.pods.iter().filter(|pod| pod.stage == stage).count();
-    let mut said = format!("{} pods on {} nodes.", moment.pods.len(), settings.n_nodes);
+    let mut description = format!("{} pods on {} nodes.", moment.pods.len(), settings.n_nodes);
     let unreachable = moment.pods.iter().find(|pod| pod.stage == Stage::Unreachable);
     if let Some(pod) = unreachable {
         let requests = if pod.is_asked { "still get requests" } else { "get no more requests" };
-        said += &format!(" One node is silent, and its {} pods {requests}.", count(Stage::Unreachable));
+        description += &format!(" One node is silent, and its {} pods {requests}.", count(Stage::Unreachable));
     }
-    for (stage, what) in [(Stage::Starting, "are starting"), (Stage::Paused, "wait for their next start")] {
+    for (stage, activity) in [(Stage::Starting, "are starting"), (Stage::Paused, "wait for their next start")] {
         let n = count(stage);
         if n > 0 {
-            said += &format!(" {n} {what}.");
+            description += &format!(" {n} {activity}.");
         }
     }
     let working = moment.pods.iter().filter(|pod| pod.stage == Stage::Working);
     match working.map(|pod| pod.load_percent).max() {
-        Some(load) => said += &format!(" {} work, with {load} % of what they can do.", count(Stage::Working)),
-        None => said += " None works.",
+        Some(load) => description += &format!(" {} work, with {load} % of what they can do.", count(Stage::Working)),
+        None => description += " None works.",
     }
-    format!("{said} {}.", part(moment.failed_permille()))
+    format!("{description} {}.", part(moment.failed_permille()))
 }
 
 // --- Verdicts and the report

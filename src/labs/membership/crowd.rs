@@ -48,7 +48,7 @@ pub fn Crowd(CrowdProps { session }: &CrowdProps) -> Html {
     let key = (config.way, config.crowd, config.swim(), config.interval);
     let work = use_work(key, || crashes(config));
     let found = work.output.as_deref().map(Vec::as_slice).filter(|_| work.is_settled).and_then(means);
-    let said = match (config.way, found) {
+    let sentence = match (config.way, found) {
         (Way::Swim, Some(means)) => words::crowd(config.crowd, &means),
         (Way::Swim, None) => words::TRYING.to_owned(),
         _ => words::ONLY_SWIM.to_owned(),
@@ -58,7 +58,7 @@ pub fn Crowd(CrowdProps { session }: &CrowdProps) -> Html {
         words::CROWD,
         vec![
             fields(session, "", &["crowd"]),
-            status(said),
+            status(sentence),
             work::bar(&work.progress, &words::WORK),
             hint(words::closed_forms(config)),
         ],

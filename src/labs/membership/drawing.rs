@@ -212,8 +212,8 @@ fn told(plan: &Plan, moment: &Moment) -> Html {
         false => (-plan.half.0 - 82, Speaker::Right),
     };
     let here = || {
-        let said = [AttrValue::from(words::HERE), AttrValue::default()];
-        says([x + aside, y], [118, 38], speaker, Mood::Calm, 18, said)
+        let lines = [AttrValue::from(words::HERE), AttrValue::default()];
+        says([x + aside, y], [118, 38], speaker, Mood::Calm, 18, lines)
     };
     let class = if is_alive { "wrong" } else { "" };
     let lift = if plan.is_tall { 34 } else { 0 };
@@ -229,10 +229,10 @@ fn told(plan: &Plan, moment: &Moment) -> Html {
 /// What the flags mean.
 fn legend(plan: &Plan) -> Html {
     let size = if plan.is_tall { 13 } else { 15 };
-    let flag = |nth: i32, class: &'static str, said: &'static str| {
+    let flag = |nth: i32, class: &'static str, label: &'static str| {
         let y = 14 + nth * (size + 6);
         let drawn = format!("M4 {}L22 {y}L4 {}z", y - 6, y + 6);
-        html! { <>{ text("start", [28, y + size / 3], size, said) }<path {class} d={drawn} /></> }
+        html! { <>{ text("start", [28, y + size / 3], size, label) }<path {class} d={drawn} /></> }
     };
     match plan.is_tall {
         // The corners of a phone's picture are for servers.

@@ -189,8 +189,8 @@ fn servers(beliefs: &Beliefs, steps: &[Step], n: u8) -> Vec<Track<Server>> {
 
 /// A mark for each crash once all know of it, and for each server that is taken for dead and lives.
 fn felt(beliefs: &Beliefs, n: u8) -> Vec<(Felt, String)> {
-    let mark = |row, asked, heard, feeling, value, said: String| {
-        let said_short = said.trim_end_matches('.').to_owned();
+    let mark = |row, asked, heard, feeling, value, sentence: String| {
+        let said_short = sentence.trim_end_matches('.').to_owned();
         let felt = Felt {
             row,
             is_read: false,
@@ -203,7 +203,7 @@ fn felt(beliefs: &Beliefs, n: u8) -> Vec<(Felt, String)> {
             has_refusal: false,
             said: said_short,
         };
-        (felt, said)
+        (felt, sentence)
     };
     let mut all = Vec::new();
     for death in &beliefs.deaths {
@@ -211,9 +211,9 @@ fn felt(beliefs: &Beliefs, n: u8) -> Vec<(Felt, String)> {
             let after = (known - death.at).0 / 1_000;
             let first = death.declared.map_or(after, |declared| (declared - death.at).0 / 1_000);
             let who = name(End::Server(death.replica));
-            let said =
+            let sentence =
                 format!("{who} crashed. The first server knew after {first} ms, and all of them after {after} ms.");
-            all.push(mark(1, death.at, known, Feeling::Fine, Some(after as i64), said));
+            all.push(mark(1, death.at, known, Feeling::Fine, Some(after as i64), sentence));
         }
     }
     // The first who takes a server for dead that lives, and again once it was alive for everybody.
@@ -228,9 +228,9 @@ fn felt(beliefs: &Beliefs, n: u8) -> Vec<(Felt, String)> {
             State::Dead => {
                 if *accusers == 0 && is_up(change.about, change.at) {
                     let (by, about) = (name(End::Server(change.replica)), name(End::Server(change.about)));
-                    let said =
+                    let sentence =
                         format!("{by} takes {about} for dead, but {about} lives. Its sign of life came too late.");
-                    all.push(mark(2, change.at, change.at, Feeling::Wronged, None, said));
+                    all.push(mark(2, change.at, change.at, Feeling::Wronged, None, sentence));
                 }
                 *accusers |= bit;
             }

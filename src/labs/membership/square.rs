@@ -79,7 +79,7 @@ pub fn square(moment: &Moment) -> Html {
 fn legend(y: i32) -> Html {
     let (x, top) = (LEFT, y - 11);
     let box_at = |x: i32| format!("M{x} {top}v12h12v-12z");
-    let name = |x: i32, said: &'static str| text("start", [x, y], 13, said);
+    let name = |x: i32, label: &'static str| text("start", [x, y], 13, label);
     html! {
         <g class="legend">
             <path class="alive" d={format!("M{} {}h.1", x + 6, y - 5)} />

@@ -97,7 +97,7 @@ fn asks(story: Story) -> Vec<Offer> {
     match story {
         Story::Register => vec![offer(words::WRITE, key, None), read],
         Story::Cart => {
-            let add = |label, what| offer(label, key, Some(Command::Add(ours(what))));
+            let add = |label, item| offer(label, key, Some(Command::Add(ours(item))));
             vec![add(words::ADD_TEA, "tea"), add(words::ADD_JAM, "jam"), read]
         }
         Story::Likes => vec![offer(words::LIKE, key, Some(Command::Increment(1))), read],

@@ -196,13 +196,13 @@ fn record(trace: Trace<MultiLeader>, servers: Vec<Track<Server>>) -> Record {
         let was_apart = trace.operations[heard.op].received.is_some_and(|made| loss.at > made + Tick(20_000));
         Some(Lost { by: written(loss.kept), was_apart })
     };
-    let told: Vec<(Heard, u8, Option<Lost>)> =
+    let answers: Vec<(Heard, u8, Option<Lost>)> =
         heard.iter().map(|heard| (*heard, trace.operations[heard.op].replica, cause(heard))).collect();
     Record {
         panels: vec![Panel { hops, servers, says, ..Panel::default() }],
         felt,
         bands: Vec::new(),
-        why: Rc::new(move |place| why(&told[place])),
+        why: Rc::new(move |place| why(&answers[place])),
         fingerprint: Rc::new(move || trace.fingerprint()),
     }
 }

@@ -281,8 +281,8 @@ mod tests {
     fn a_write_that_is_lost_is_told_with_its_stamp_and_the_clock_that_was_off() {
         let check = |query: &str, expect: Expect| {
             let (_, run) = run(query);
-            let said: Vec<String> = run.lost().iter().map(|it| lost(it, run.account.operations())).collect();
-            expect.assert_eq(&said.join("\n").replace(". ", ".\n"));
+            let sentences: Vec<String> = run.lost().iter().map(|it| lost(it, run.account.operations())).collect();
+            expect.assert_eq(&sentences.join("\n").replace(". ", ".\n"));
         };
         check("", expect!["c0 write x=2, stamped 201@r0, gave way to c1 write x=3, stamped 202@r2."]);
         check(
@@ -298,8 +298,8 @@ mod tests {
     fn the_vectors_of_a_conflict_are_told_with_the_answer() {
         let check = |query: &str, expect: Expect| {
             let (_, run) = run(query);
-            let said = run.account.conflicts.iter().filter_map(|conflict| vectors(conflict, &run));
-            expect.assert_eq(&said.collect::<Vec<_>>().join("\n"));
+            let sentences = run.account.conflicts.iter().filter_map(|conflict| vectors(conflict, &run));
+            expect.assert_eq(&sentences.collect::<Vec<_>>().join("\n"));
         };
         check("", expect!["[r0:2] and [r0:1 r2:1]: concurrent"]);
         check(

@@ -57,19 +57,19 @@ pub fn drawers(of: &OnceVisit) -> Html {
 /// The rows as buttons, and the run of the chosen one, step by step.
 fn happened(of: &OnceVisit) -> Html {
     let (plan, runs) = (&of.session.config.plan, &of.runs);
-    let told = of.session.config.told(runs);
+    let chosen = of.session.config.told(runs);
     let button = |(at, run): (usize, &DeliveryRun)| {
         let on_choose = of.on_choose.clone();
         let onclick = Callback::from(move |_: MouseEvent| on_choose.emit(at));
-        let is_told = told.is_some_and(|told| std::ptr::eq(told, run)).to_string();
+        let is_told = chosen.is_some_and(|chosen| std::ptr::eq(chosen, run)).to_string();
         html! {
             <li key={at}><button type="button" {onclick} aria-pressed={is_told}>{ words::line(plan, run) }</button></li>
         }
     };
-    let line = |(at, (when, what)): (usize, (String, String))| {
-        html! { <li key={at}><span class="when">{ changing(when) }</span><span>{ changing(what) }</span></li> }
+    let line = |(at, (when, sentence)): (usize, (String, String))| {
+        html! { <li key={at}><span class="when">{ changing(when) }</span><span>{ changing(sentence) }</span></li> }
     };
-    let lines = told.map(|run| words::told(plan, run)).unwrap_or_default();
+    let lines = chosen.map(|run| words::told(plan, run)).unwrap_or_default();
     panel(
         "happened",
         words::HAPPENED,

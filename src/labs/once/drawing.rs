@@ -127,8 +127,8 @@ pub fn icon(step: Step, [x, y]: [i32; 2], size: i32, fate: Fate) -> Html {
 }
 
 impl Frame {
-    fn text(&self, class: &'static str, place: [i32; 2], size: usize, said: impl Into<AttrValue>) -> Html {
-        text(class, place, self.letters[size], said)
+    fn text(&self, class: &'static str, place: [i32; 2], size: usize, content: impl Into<AttrValue>) -> Html {
+        text(class, place, self.letters[size], content)
     }
 
     fn middle(&self, at: usize) -> i32 {
@@ -182,7 +182,7 @@ impl Frame {
 
     /// Ana, and what she has paid.
     fn pays(&self, vm: &RowVm, y: i32) -> Html {
-        let (mood, said) = if vm.n_paid == 1 { (Mood::Good, "start good") } else { (Mood::Bad, "start bad") };
+        let (mood, paid_class) = if vm.n_paid == 1 { (Mood::Good, "start good") } else { (Mood::Bad, "start bad") };
         let (size, left) = (self.card, self.ana + self.paid);
         let card = |at: i32| {
             let place = [left + size / 2 + at * (size + size / 6), y - size / 3];
@@ -195,7 +195,7 @@ impl Frame {
                 </g>
                 { for (0..i32::from(vm.n_paid.min(self.paid_max))).map(card) }
                 { if vm.n_paid == 0 { self.nothing_paid([left, y - size / 3 - size / 2]) } else { Html::default() } }
-                { self.text(said, [left, y + size / 3 + self.letters[2] * 5 / 6], 2, words::paid(vm.n_paid)) }
+                { self.text(paid_class, [left, y + size / 3 + self.letters[2] * 5 / 6], 2, words::paid(vm.n_paid)) }
             </>
         }
     }
@@ -218,8 +218,8 @@ impl Frame {
                 false => ([72, 170 + 76 * at], [118, 176 + 76 * at]),
             };
             let class = if is_wide { "" } else { "start" };
-            let said = self.text(class, text, 2, words::long(step));
-            html! { <g key={at}>{ icon(step, place, size, Fate::Done) }{ said }</g> }
+            let label = self.text(class, text, 2, words::long(step));
+            html! { <g key={at}>{ icon(step, place, size, Fate::Done) }{ label }</g> }
         };
         html! { <g class="meaning">{ for steps.map(part) }</g> }
     }
@@ -228,7 +228,7 @@ impl Frame {
     fn no_crash_between(&self, plan: &Plan, n_rows: usize) -> Html {
         let unit = plan.units().into_iter().find(|unit| unit.len() > 1);
         let Some(unit) = unit.filter(|_| n_rows < 4) else { return Html::default() };
-        let said = format!("No crash fits between {} any more.", words::unit(&unit));
-        self.text("start soft", [self.servers[0] - self.server[0] / 2, self.middle(n_rows)], 2, said)
+        let sentence = format!("No crash fits between {} any more.", words::unit(&unit));
+        self.text("start soft", [self.servers[0] - self.server[0] / 2, self.middle(n_rows)], 2, sentence)
     }
 }

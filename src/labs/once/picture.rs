@@ -50,13 +50,13 @@ pub fn row(plan: &Plan, run: &DeliveryRun) -> RowVm {
 
 fn server(plan: &Plan, run: &DeliveryRun, server: u8) -> ServerVm {
     let own = || run.events.iter().filter(|event| event.server == server).map(|event| event.what);
-    let fate = |step: Step| match own().find(|what| *what == What::Did(step) || *what == What::Failed) {
+    let fate = |step: Step| match own().find(|kind| *kind == What::Did(step) || *kind == What::Failed) {
         Some(What::Did(_)) => Fate::Done,
         Some(_) if step == Step::Pay => Fate::Failed,
         _ => Fate::NotDone,
     };
     let units = plan.units();
-    let cut = own().find_map(|what| match what {
+    let cut = own().find_map(|kind| match kind {
         What::Crashed { before } => Some(units[..before].iter().map(Vec::len).sum()),
         _ => None,
     });

@@ -176,8 +176,8 @@ pub fn event(plan: &Plan, Event { server: nth, what, .. }: &Event) -> String {
 }
 
 /// Something that happened as a number, for fingerprints. The numbers never change.
-pub fn code(what: What) -> u64 {
-    match what {
+pub fn code(kind: What) -> u64 {
+    match kind {
         What::Taken => 0,
         What::Known { is_error } => 1 + u64::from(is_error),
         What::Did(step) => 3 + step as u64,
@@ -224,7 +224,7 @@ pub fn report(config: &OnceConfig, runs: &[DeliveryRun]) -> String {
     lines.push(safe_orders(plan));
     if let Some(run) = config.told(runs) {
         lines.push(format!("{}, step by step:", place(plan, run)));
-        lines.extend(told(plan, run).into_iter().map(|(at, what)| format!("{at}: {what}")));
+        lines.extend(told(plan, run).into_iter().map(|(at, sentence)| format!("{at}: {sentence}")));
     }
     lines.join("\n").replace('\u{a0}', " ")
 }

@@ -200,15 +200,15 @@ impl Frame {
     /// What a circle is, and where a fair share ends.
     fn legend(&self, n: usize, measure: Measure, has_celebrity: bool) -> Html {
         let (size, radius) = (self.letters[1], self.radius);
-        let line = |nth: i32, class: &'static str, said: String| {
+        let line = |nth: i32, class: &'static str, label: String| {
             let y = size * 3 / 2 + nth * size * 3 / 2;
             let (left, middle) = (12, y - size / 3);
             let [there, back] = [2 * radius, -2 * radius];
             let circle = format!("M{left} {middle}a{radius} {radius} 0 1 0 {there} 0a{radius} {radius} 0 1 0{back} 0");
             html! {
                 <>
-                    <path {class} d={if said.is_empty() { String::new() } else { circle }} />
-                    { text("start soft", [left + 2 * radius + 6, y], size, said) }
+                    <path {class} d={if label.is_empty() { String::new() } else { circle }} />
+                    { text("start soft", [left + 2 * radius + 6, y], size, label) }
                 </>
             }
         };
@@ -233,7 +233,7 @@ impl Frame {
         let half = if is_two { people * 5 / 8 } else { 0 };
         let middle = of.asked.iter().map(|node| self.x(*node, n)).sum::<i32>() / of.asked.len().max(1) as i32;
         // Two of them and what is said need room on the right or on the left.
-        let said = if is_tall { [128, 44] } else { [196, 60] };
+        let bubble_size = if is_tall { [128, 44] } else { [196, 60] };
         let x = middle.clamp(people / 2 + half, width - people / 2 - half);
         let (foot, y) = (base + case + 8, base + case + people);
         let head = y - if is_tall { 28 } else { 42 };
@@ -242,8 +242,8 @@ impl Frame {
             let from = of.asked.iter().map(|node| format!("M{} {foot}V{bend}H{x}V{head}", self.x(*node, n)));
             html! { <path class="trail" d={from.collect::<String>()} /> }
         };
-        let is_right = x + half + people / 2 + said[0] + 20 < width;
-        let beside = half + people / 2 + 16 + said[0] / 2;
+        let is_right = x + half + people / 2 + bubble_size[0] + 20 < width;
+        let beside = half + people / 2 + 16 + bubble_size[0] / 2;
         let (bubble, speaker) = match is_right {
             true => (x + beside, Speaker::Left),
             false => (x - beside, Speaker::Right),
@@ -255,7 +255,7 @@ impl Frame {
                 { way(ana) }
                 { person(0, [ana, y], scale, of.mood) }
                 { if is_two { celebrity() } else { Html::default() } }
-                { says([bubble, y], said, speaker, of.mood, size, of.said.clone().map(AttrValue::from)) }
+                { says([bubble, y], bubble_size, speaker, of.mood, size, of.said.clone().map(AttrValue::from)) }
             </g>
         }
     }
@@ -302,13 +302,13 @@ mod tests {
 
     #[test]
     fn who_waits_says_why() {
-        for (query, measure, said) in [
+        for (query, measure, expected) in [
             ("data=sensors&access=uniform&show=adapted", Measure::Writes, "F is too busy,"),
             ("data=sensors&access=uniform&show=hash", Measure::Writes, "I must ask all 6"),
             ("data=users&access=celebrity&show=hash", Measure::Reads, "because of her"),
             ("data=users&access=celebrity&hot=1&show=hash", Measure::Writes, "fetch all 10 parts"),
         ] {
-            assert!(drawn(query, measure).contains(said), "{query}");
+            assert!(drawn(query, measure).contains(expected), "{query}");
         }
     }
 }

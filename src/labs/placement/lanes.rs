@@ -120,12 +120,12 @@ fn column(at: usize, vm: &ColumnVm, busiest: String, is_hot: bool) -> Html {
 
 /// How many nodes each kind of request asks.
 fn asks(run: &PlacementRun, outcome: &StrategyOutcome, x: i32) -> Html {
-    let line = |(at, (n, what)): (i32, (String, &'static str))| {
+    let line = |(at, (n, request)): (i32, (String, &'static str))| {
         let y = tenths(picture::HEAD + 90 + at * LINE);
         html! {
             <g key={at}>
                 <text class="n-asked" x={tenths(x + 130)} {y}>{ n }</text>
-                <text x={tenths(x + 190)} y={tenths(picture::HEAD + 90 + at * LINE)}>{ what }</text>
+                <text x={tenths(x + 190)} y={tenths(picture::HEAD + 90 + at * LINE)}>{ request }</text>
             </g>
         }
     };

@@ -141,11 +141,11 @@ pub fn own_keys(shown: &PlacementState) -> Html {
     let session = shown.session.clone();
     let on_take = Callback::from(move |taken: Taken| session.change(false, move |config| take(config, taken)));
     let text = shown.config().own.clone();
-    let told = match of(shown.config()) {
+    let summary = match of(shown.config()) {
         Some(own) => account(&own.read, own.keys.len()),
         None => nothing(),
     };
     let link = if shown.config().own_name.is_empty() { "" } else { words::OWN_LINK };
-    let parts = vec![html! { <OwnKeysField text_max={OWN_BYTES_MAX} {text} {on_take} /> }, told, hint(link)];
+    let parts = vec![html! { <OwnKeysField text_max={OWN_BYTES_MAX} {text} {on_take} /> }, summary, hint(link)];
     panel("own-keys", words::OWN, parts)
 }

@@ -59,8 +59,8 @@ fn touched(run: &PlacementRun, outcome: &StrategyOutcome, asked: Asked) -> Html 
 /// Hot keys, and what salting them does.
 pub fn hot_keys(shown: &PlacementState) -> Html {
     let fields = once_running(|| fields(&shown.session, "", &["m", "salt"]));
-    let said = words::salt_line(&shown.run, shown.config()).unwrap_or_else(|| words::NOT_SALTED.to_owned());
-    panel("hot-keys", words::HOT, vec![fields, status(said), before_and_after(shown), hint(words::HOT_HINT)])
+    let sentence = words::salt_line(&shown.run, shown.config()).unwrap_or_else(|| words::NOT_SALTED.to_owned());
+    panel("hot-keys", words::HOT, vec![fields, status(sentence), before_and_after(shown), hint(words::HOT_HINT)])
 }
 
 /// The busiest node of each strategy, without salt and with it.

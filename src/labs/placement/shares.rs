@@ -52,14 +52,14 @@ pub fn shares(run: &PlacementRun, outcome: &StrategyOutcome, is_narrow: bool) ->
     let most = charts.iter().flat_map(|chart| &chart.shares).copied().max().unwrap_or_default();
     let frame = Frame { room: chart - NAMES, row, scale: most.max(SCALE_MIN) };
     let place = |at: i32| if is_narrow { (0, at * height) } else { (left + at * step, 0) };
-    let said: Vec<String> = charts.iter().map(|chart| chart.sentence(run, outcome)).collect();
+    let sentences: Vec<String> = charts.iter().map(|chart| chart.sentence(run, outcome)).collect();
     let drawn = (0..).zip(&charts).map(|(at, chart)| {
         let (x, y) = place(at);
         html! { <g key={at} transform={format!("translate({x} {y})")}>{ frame.chart(run, outcome, chart) }</g> }
     });
     let height = if is_narrow { height * n } else { height };
     html! {
-        <svg class="shares" role="img" aria-label={said.join(" ")} viewBox={format!("0 0 {width} {height}")}>
+        <svg class="shares" role="img" aria-label={sentences.join(" ")} viewBox={format!("0 0 {width} {height}")}>
             { for drawn }
         </svg>
     }

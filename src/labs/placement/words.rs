@@ -110,11 +110,11 @@ pub fn measure(measure: Measure) -> &'static str {
 /// Several measures together: `Data, reads and writes`.
 pub fn measures(all: &[Measure]) -> String {
     let names: Vec<String> = all.iter().map(|which| measure(*which).to_lowercase()).collect();
-    let said = match names.as_slice() {
+    let listed = match names.as_slice() {
         [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
         _ => names.concat(),
     };
-    let (first, rest) = said.split_at(1);
+    let (first, rest) = listed.split_at(1);
     first.to_uppercase() + rest
 }
 
@@ -166,10 +166,10 @@ pub fn access(access: AccessKind) -> &'static str {
 }
 
 /// `1 node`, `2 nodes`.
-pub fn counted(n: u64, what: &str) -> String {
+pub fn counted(n: u64, noun: &str) -> String {
     match n {
-        1 => format!("1 {what}"),
-        n => format!("{} {what}s", grouped(n)),
+        1 => format!("1 {noun}"),
+        n => format!("{} {noun}s", grouped(n)),
     }
 }
 
@@ -264,8 +264,8 @@ pub fn busiest(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) 
 /// A strategy's loads, in a sentence.
 pub fn outcome_sentence(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
     let part = |which: Measure| {
-        let what = measure(which).to_lowercase();
-        format!("{what} {}", busiest(run, outcome, which).replacen("×", "× the fair share", 1))
+        let measure_name = measure(which).to_lowercase();
+        format!("{measure_name} {}", busiest(run, outcome, which).replacen("×", "× the fair share", 1))
     };
     let parts: Vec<String> = Measure::ALL.map(part).into();
     format!("{}: {}", strategy(outcome.strategy), parts.join("; "))
@@ -369,10 +369,10 @@ pub fn touched(run: &PlacementRun, outcome: &StrategyOutcome, asked: Asked) -> (
 /// From where requests start, and how much they find.
 pub fn touch_sentence(run: &PlacementRun) -> String {
     let found = run.touched(&run.outcomes[0], Asked::Group).n_returned;
-    let what = asked(run, Asked::Group).to_lowercase();
+    let request = asked(run, Asked::Group).to_lowercase();
     let middle = super::own_keys::shown(run.placed.middle());
     format!(
-        "The table compares three requests: the key {middle}, the next hundred keys from there, and {what} ({}).",
+        "The table compares three requests: the key {middle}, the next hundred keys from there, and {request} ({}).",
         counted(found.into(), "key")
     )
 }
@@ -522,9 +522,9 @@ pub fn goal_sub_keys(max: &str, n: u32) -> String {
 
 /// A goal of a challenge, with where it stands under the strategy that is chosen.
 pub fn goal_most(which: Measure, limit: u32, now: u32) -> String {
-    let what = measure(which).to_lowercase();
+    let measure_name = measure(which).to_lowercase();
     format!(
-        "With the chosen strategy, no server has more than {} its fair share of the {what} (now {})",
+        "With the chosen strategy, no server has more than {} its fair share of the {measure_name} (now {})",
         times(limit),
         times(now)
     )
@@ -532,8 +532,8 @@ pub fn goal_most(which: Measure, limit: u32, now: u32) -> String {
 
 /// A goal of a challenge, with where it stands under the strategy that is chosen.
 pub fn goal_asked(run: &PlacementRun, which: Asked, limit: u32, now: u32) -> String {
-    let (what, nodes) = (asked(run, which).to_lowercase(), counted(limit.into(), "server"));
-    format!("With the chosen strategy, {what} come from at most {nodes} (now {now})")
+    let (request, nodes) = (asked(run, which).to_lowercase(), counted(limit.into(), "server"));
+    format!("With the chosen strategy, {request} come from at most {nodes} (now {now})")
 }
 
 /// How many rows of own keys were read, and which could not be used.

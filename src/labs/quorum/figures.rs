@@ -33,7 +33,7 @@ pub fn availability(session: &Session<QuorumConfig>, exact: &Exact) -> Html {
 /// How fresh a read is: the curve, a time of one's own, and the closed form for the last k versions.
 pub fn staleness(session: &Session<QuorumConfig>, exact: &Exact, sampled: Option<&Evaluated>, is_narrow: bool) -> Html {
     let config = &session.config;
-    let said = match sampled {
+    let chances = match sampled {
         Some(sampled) => freshness(config, sampled, is_narrow),
         None => paragraph(words::SAMPLING),
     };
@@ -42,7 +42,7 @@ pub fn staleness(session: &Session<QuorumConfig>, exact: &Exact, sampled: Option
         "staleness",
         words::STALENESS,
         vec![
-            said,
+            chances,
             field(session, "t"),
             hint(words::WARS_HINT),
             table(words::VERSIONS, &head(&["k", words::VERSIONS]), versions.collect()),
@@ -54,7 +54,7 @@ pub fn staleness(session: &Session<QuorumConfig>, exact: &Exact, sampled: Option
 fn freshness(config: &QuorumConfig, sampled: &Evaluated, is_narrow: bool) -> Html {
     let known = published(config.latency, config.n, config.r, config.w);
     let lines: Vec<Row> =
-        words::freshness(config, sampled).into_iter().map(|(name, said)| row(name, vec![said])).collect();
+        words::freshness(config, sampled).into_iter().map(|(name, value)| row(name, vec![value])).collect();
     let published = match &known {
         Some(known) => html! {
             <div>

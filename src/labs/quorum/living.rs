@@ -213,7 +213,7 @@ fn record(trace: Trace<Leaderless>, servers: Vec<Track<Server>>, needs: &[(Tick,
         });
     }
     let People { heard, felt, says, newest } = listen(&trace.operations, 2, |person| person, &|_| None);
-    let told = |heard: Heard| {
+    let explain = |heard: Heard| {
         let asked = trace.operations[heard.op].invoked;
         let (_, r, w) = needs.iter().rev().find(|(from, ..)| *from <= asked).copied().unwrap_or((Tick::ZERO, 1, 1));
         let by = std::mem::take(&mut by[heard.op]);
@@ -221,12 +221,12 @@ fn record(trace: Trace<Leaderless>, servers: Vec<Track<Server>>, needs: &[(Tick,
         let cause = missed.map_or("", |server| cause(&trace, *server, heard.newest));
         Told { heard, n_needed: usize::from(if heard.is_read { r } else { w }), by, cause }
     };
-    let told: Vec<Told> = heard.into_iter().map(told).collect();
+    let explained: Vec<Told> = heard.into_iter().map(explain).collect();
     Record {
         panels: vec![Panel { hops, servers, says, newest, ..Panel::default() }],
         felt,
         bands: Vec::new(),
-        why: Rc::new(move |place| why(&told[place])),
+        why: Rc::new(move |place| why(&explained[place])),
         fingerprint: Rc::new(move || trace.fingerprint()),
     }
 }

@@ -241,7 +241,7 @@ pub fn sampled_lines(config: &QuorumConfig, sampled: &Evaluated) -> Vec<String> 
         QUANTILES.map(|(per_mille, name)| format!("{name} {}", ms(of(per_mille).value_ms))).join(", ")
     };
     let mut lines =
-        freshness(config, sampled).into_iter().map(|(name, said)| format!("{name}: {said}")).collect::<Vec<_>>();
+        freshness(config, sampled).into_iter().map(|(name, value)| format!("{name}: {value}")).collect::<Vec<_>>();
     lines.push(format!("Write latency: {}", quantiles(&|per_mille| sampled.write_ms(per_mille))));
     lines.push(format!("Read latency: {}", quantiles(&|per_mille| sampled.read_ms(per_mille))));
     let known = published(config.latency, config.n, config.r, config.w);

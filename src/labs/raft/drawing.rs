@@ -218,8 +218,8 @@ fn machine(plan: &Plan, server: &Server, (at, n_others): (usize, usize), y: i32)
     }
     lines.drain(..lines.len().saturating_sub(n_max));
     let top_line = y + small / 3 - (lines.len() as i32 - 1) * step / 2;
-    let line = |(nth, (class, said)): (i32, (&'static str, String))| {
-        html! { <g key={nth}>{ text(class, (end, top_line + nth * step), small, said) }</g> }
+    let line = |(nth, (class, label)): (i32, (&'static str, String))| {
+        html! { <g key={nth}>{ text(class, (end, top_line + nth * step), small, label) }</g> }
     };
     let crack = format!("M{} {}l-9 17 12 4-9 17", x + 8, y - 19);
     html! {
@@ -235,9 +235,9 @@ fn machine(plan: &Plan, server: &Server, (at, n_others): (usize, usize), y: i32)
 
 /// What a server says to the others; a line for each sentence where there is little room.
 fn says(plan: &Plan, server: &Server, y: i32) -> Html {
-    let Some(said) = &server.says else { return Html::default() };
+    let Some(speech) = &server.says else { return Html::default() };
     let size = if plan.is_tall { 13 } else { 18 };
-    let lines: Vec<&str> = if plan.is_tall { said.split_inclusive(". ").collect() } else { vec![said] };
+    let lines: Vec<&str> = if plan.is_tall { speech.split_inclusive(". ").collect() } else { vec![speech] };
     let longest = lines.iter().map(|line| line.chars().count() as i32).max().unwrap_or_default();
     let width = (longest * size / 2 + size * 3 / 2).min(plan.size.0 - plan.says - 4);
     let (x, n) = (plan.says, lines.len() as i32);

@@ -48,11 +48,11 @@ pub fn judge(experiment: &Experiment) {
 
 impl Elections {
     pub fn of(config: &RaftConfig, experiment: &Experiment) -> Elections {
-        let told = &*experiment.recording;
+        let recording = &*experiment.recording;
         let lost = experiment.verdict(Property::NoAckedWriteLost);
         Elections {
-            n_won: reigns(told).len().saturating_sub(1),
-            without_leader: without_able_leader(told, config.protocol().n_needed() as u8, told.end()),
+            n_won: reigns(recording).len().saturating_sub(1),
+            without_leader: without_able_leader(recording, config.protocol().n_needed() as u8, recording.end()),
             n_lost: lost.map_or(0, |verdict| verdict.violations.len()),
         }
     }

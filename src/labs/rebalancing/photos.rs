@@ -75,12 +75,13 @@ pub fn photos(config: &RebalancingConfig, run: &RebalancingRun, is_narrow: bool)
     let frame = if is_narrow { &TALL } else { &WIDE };
     let Some(numbered) = Photos::of(config, run.side(Kind::ModN)) else { return nothing() };
     let other = (config.kind != Kind::ModN).then(|| Photos::of(config, run.side(config.kind))).flatten();
-    let said = |kind: Kind, photos: &Photos| words::photos(kind, photos.n_moved, photos.n);
-    let label = other.as_ref().map(|photos| said(config.kind, photos)).unwrap_or_default();
+    let describe = |kind: Kind, photos: &Photos| words::photos(kind, photos.n_moved, photos.n);
+    let label = other.as_ref().map(|photos| describe(config.kind, photos)).unwrap_or_default();
     let [width, height] = frame.size;
     html! {
         <svg class="people-picture photos squared" role="img"
-            aria-label={format!("{} {label}", said(Kind::ModN, &numbered))} viewBox={format!("0 0 {width} {height}")}>
+            aria-label={format!("{} {label}", describe(Kind::ModN, &numbered))}
+            viewBox={format!("0 0 {width} {height}")}>
             { frame.rows(0, Kind::ModN, &numbered) }
             { match &other {
                 Some(photos) => frame.rows(1, config.kind, photos),
@@ -177,12 +178,12 @@ impl Frame {
         let [x, bubble] = if is_tall { [left + 22, left + 113] } else { [left + 40, left + 204] };
         // On a phone below what is said.
         let how = if is_tall { top + head - 8 } else { top + size };
-        let said = words::must_move(photos.n_moved, photos.n).map(AttrValue::from);
+        let speech = words::must_move(photos.n_moved, photos.n).map(AttrValue::from);
         let room = if is_tall { [112, 42] } else { [210, 62] };
         html! {
             <g>
                 { person(at as u8, [x, top + if is_tall { 26 } else { 42 }], scale, mood) }
-                { says([bubble, top + room[1] / 2 + 4], room, Speaker::Left, mood, size, said) }
+                { says([bubble, top + room[1] / 2 + 4], room, Speaker::Left, mood, size, speech) }
                 { text("end soft", [left + side - 4, how], size, words::how(kind)) }
                 { for (0..photos.servers.len()).map(row) }
             </g>

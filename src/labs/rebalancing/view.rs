@@ -111,11 +111,11 @@ fn drawn(session: &Rebalancing, shown: &RebalancingConfig, run: &RebalancingRun,
         let session = session.clone();
         Callback::from(move |name: String| session.note(move |config| config.key = name))
     };
-    let said = vm.map(|vm| words::drawn(vm.drawn)).unwrap_or_default();
+    let caption = vm.map(|vm| words::drawn(vm.drawn)).unwrap_or_default();
     html! {
         <figure class="drawn">
             { vm.map_or_else(nothing, |vm| shape(shown, run, vm, Some(&on_select))) }
-            <figcaption>{ said }</figcaption>
+            <figcaption>{ caption }</figcaption>
         </figure>
     }
 }

@@ -48,7 +48,7 @@ pub fn drawing(outcome: &ReplayOutcome, is_narrow: bool) -> Html {
         }
     };
     let copy = |(nth, table): (i32, &Table)| frame.server(outcome, nth as u8 + 1, table, follower(nth), each);
-    let (agree, said) = match outcome.differences.is_empty() && !outcome.is_unreadable {
+    let (agree, verdict) = match outcome.differences.is_empty() && !outcome.is_unreadable {
         true => ("agree", words::AGREE),
         false => ("differ", words::DIFFER),
     };
@@ -61,7 +61,7 @@ pub fn drawing(outcome: &ReplayOutcome, is_narrow: bool) -> Html {
             { frame.ana(outcome, leader) }
             { frame.server(outcome, 0, &outcome.leader, leader, each) }
             { for (0..).zip(&outcome.followers).map(copy) }
-            { text(agree, [if is_narrow { 62 } else { leader[0] }, leader[1] + each / 2 + below], size, said) }
+            { text(agree, [if is_narrow { 62 } else { leader[0] }, leader[1] + each / 2 + below], size, verdict) }
         </svg>
     }
 }
@@ -87,8 +87,12 @@ impl Frame {
         let paper = [top + name * 3 / 2, n_lines.max(1) as i32 * line * 3 / 2 + 10];
         let written = outcome.log[outcome.log.len() - n_lines..].iter().enumerate().map(|(nth, line_of_log)| {
             // A letter is about half as wide as it is high.
-            let said = words::shortened(&words::log_line(line_of_log), (room * 2 / line - 1) as usize);
-            html! { <g key={nth}>{ text("start", [inner + 6, paper[0] + line * (3 * nth as i32 + 3) / 2], line, said) }</g> }
+            let entry = words::shortened(&words::log_line(line_of_log), (room * 2 / line - 1) as usize);
+            html! {
+                <g key={nth}>
+                    { text("start", [inner + 6, paper[0] + line * (3 * nth as i32 + 3) / 2], line, entry) }
+                </g>
+            }
         });
         let role = if replica == 0 { words::LEADS } else { words::FOLLOWS };
         let first = paper[0] + paper[1] + row * 3 / 2;
@@ -140,20 +144,20 @@ impl Frame {
         if outcome.log.is_empty() {
             return nothing();
         }
-        let said = || [AttrValue::from(words::POST), AttrValue::default()];
+        let post = || [AttrValue::from(words::POST), AttrValue::default()];
         match self.is_tall {
             true => html! {
                 <>
                     <path class="trail write" d={format!("M90 {y}H{}", leader - 113)} />
                     { person(0, [54, y + 16], "0.8", Mood::Good) }
-                    { says([54, y - 41], [84, 28], Speaker::Below, Mood::Good, 14, said()) }
+                    { says([54, y - 41], [84, 28], Speaker::Below, Mood::Good, 14, post()) }
                 </>
             },
             false => html! {
                 <>
                     <path class="trail write" d={format!("M140 {y}H{}", leader - 135)} />
                     { person(0, [84, y], "1.12", Mood::Good) }
-                    { says([84, y - 90], [116, 40], Speaker::Below, Mood::Good, 19, said()) }
+                    { says([84, y - 90], [116, 40], Speaker::Below, Mood::Good, 19, post()) }
                     { text("", [84, y + 78], 19, words::ANA) }
                 </>
             },

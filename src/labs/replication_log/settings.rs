@@ -104,8 +104,8 @@ impl Value<LogConfig> for Statements {
     fn take(&self, config: &mut LogConfig, text: &str, note: &mut dyn FnMut(String)) {
         let (statements, bad) = parse_script(text);
         config.statements = statements;
-        let said = |bad: &BadLine| format!("line {}, `{}`: {}", bad.line, shortened(&bad.text), bad.error);
-        bad.iter().map(said).for_each(note);
+        let describe = |bad: &BadLine| format!("line {}, `{}`: {}", bad.line, shortened(&bad.text), bad.error);
+        bad.iter().map(describe).for_each(note);
     }
 }
 

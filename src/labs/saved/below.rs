@@ -133,7 +133,7 @@ fn played(config: &SavedConfig) -> Html {
     let cost = sample_cost(checkpoint, checkpoint_interval(checkpoint, mtbf), mtbf, N_PLAYED, 1).map(|mean| {
         format!("{} to {}", words::percent(mean.value - mean.half), words::percent(mean.value + mean.half))
     });
-    let simulated = [None, lost, None, None, cost].map(|said| said.unwrap_or_else(|| "–".to_owned()));
+    let simulated = [None, lost, None, None, cost].map(|figure| figure.unwrap_or_else(|| "–".to_owned()));
     let line = |((name, exact), simulated)| row(name, vec![exact, simulated]);
     let rows = words::closed_forms(config).into_iter().zip(simulated).map(line).collect();
     table(words::FIGURES, &head(&words::FIGURES_HEAD), rows)

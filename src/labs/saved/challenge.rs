@@ -18,8 +18,8 @@ pub fn condition(name: &str, value: &str, config: &SavedConfig, cuts: &[Cut]) ->
         "gone" => (words::GOAL_LOST.to_owned(), !kept && !cuts.is_empty()),
         "forced" => {
             let log = steps.iter().position(|step| *step == Step::ForceLog);
-            let told = steps.iter().position(|step| *step == Step::Tell);
-            let is_forced = log.zip(told).is_some_and(|(log, told)| log < told);
+            let tell_at = steps.iter().position(|step| *step == Step::Tell);
+            let is_forced = log.zip(tell_at).is_some_and(|(log, tell_at)| log < tell_at);
             (words::GOAL_FORCED.to_owned(), is_forced && config.force == Force::Works)
         }
         "takes" => (words::goal_takes(value), config.takes.compact() == value),

@@ -118,9 +118,9 @@ impl Frame {
         let [_, letter] = self.letters;
         let worst = worst(found);
         let (class, mood) = if worst.is_some() { ("start bad", Mood::Bad) } else { ("start good", Mood::Good) };
-        let said =
+        let outcome_at =
             |y: i32| text(class, [self.said, y], letter, words::outcome(&mut found.iter().map(|found| found.fate)));
-        let Some(ana) = self.ana else { return said(y + height / 2 + letter + 4) };
+        let Some(ana) = self.ana else { return outcome_at(y + height / 2 + letter + 4) };
         let size = 40.min(height * 5 / 9);
         let page = |(at, page): (i32, &Page)| {
             let place = [self.said + size / 2 + at * (size + 6), y - size * 5 / 8];
@@ -132,7 +132,7 @@ impl Frame {
                     <g transform={format!("scale(.{})", height.min(80))}>{ face(0, mood) }</g>
                 </g>
                 { for (0..).zip(worst.map_or(&[][..], |worst| &worst.pages)).map(page) }
-                { said(if worst.is_some() { y + letter * 4 / 3 } else { y + letter / 3 }) }
+                { outcome_at(if worst.is_some() { y + letter * 4 / 3 } else { y + letter / 3 }) }
             </>
         }
     }
@@ -148,12 +148,12 @@ impl Frame {
         let across = self.width / shown.len() as i32;
         let part = |(at, step): (i32, &Step)| {
             let middle = across * at + across / 2;
-            let (place, said, size, class) = match self.ana {
+            let (place, label_at, size, class) = match self.ana {
                 Some(_) => ([middle, 350], [middle, 420], 72, ""),
                 None => ([44, 170 + 50 * at], [82, 175 + 50 * at], 38, "start"),
             };
-            let said = text(class, said, self.letters[1], words::meaning(*step));
-            html! { <g key={at}>{ icon(*step, place, size, true) }{ said }</g> }
+            let label = text(class, label_at, self.letters[1], words::meaning(*step));
+            html! { <g key={at}>{ icon(*step, place, size, true) }{ label }</g> }
         };
         let row = Row { cut: None, note: words::CALM, found: &[found_without_cut(plan)] };
         html! {
@@ -168,9 +168,9 @@ impl Frame {
 /// What the program does from this place on, and after how many steps the power fails.
 fn program(plan: &Plan, cut: Option<usize>, [x, y]: [i32; 2], size: [i32; 2]) -> Html {
     let step = size[0] / plan.steps.len() as i32;
-    let card = |(at, what): (usize, &Step)| {
+    let card = |(at, instruction): (usize, &Step)| {
         let place = [x + step * at as i32 + step / 2, y];
-        html! { <g key={at}>{ icon(*what, place, step * 7 / 10, cut.is_none_or(|cut| at < cut)) }</g> }
+        html! { <g key={at}>{ icon(*instruction, place, step * 7 / 10, cut.is_none_or(|cut| at < cut)) }</g> }
     };
     // After the last step, the power fails at the edge.
     let torn = cut.map(|cut| tear([x + step * cut as i32, y], [x + size[0], size[1]]));

@@ -88,8 +88,8 @@ impl Order {
 
     /// How often the program forces something to disk before it says “saved”, if it says so.
     pub fn n_forces_before_told(&self) -> Option<u32> {
-        let told = self.place(|step| *step == Step::Tell)?;
-        Some(self.steps[..told].iter().filter(|step| is_force(step)).count() as u32)
+        let tell_at = self.place(|step| *step == Step::Tell)?;
+        Some(self.steps[..tell_at].iter().filter(|step| is_force(step)).count() as u32)
     }
 
     /// Whether the program says “saved” before anything is forced.

@@ -101,11 +101,11 @@ pub fn log_panel(config: &LeaderConfig, at: Tick) -> Html {
         Row { class: "", name: text(called(Endpoint::Replica(id))), cells: cells.collect() }
     };
     let rows = (0..).zip(&logs).map(row).collect();
-    let said = if n == 0 { words::NO_ENTRY } else { words::LOGS_HINT };
+    let explanation = if n == 0 { words::NO_ENTRY } else { words::LOGS_HINT };
     let elsewhere = html! {
         <p>{ words::WHAT_STANDS }<Link to={Route::lab("replication_log")}>{ words::REPLICATION_LOG }</Link>{ "." }</p>
     };
-    panel("logs", words::LOGS, vec![table(words::LOGS, &columns, rows), hint(said), elsewhere])
+    panel("logs", words::LOGS, vec![table(words::LOGS, &columns, rows), hint(explanation), elsewhere])
 }
 
 fn entry(cells: &[Cell]) -> Html {

@@ -108,16 +108,16 @@ pub fn compared(config: &LeaderConfig, own: &Experiment) -> Vec<(Variant, Cost)>
 impl Cost {
     /// What a run cost, up to a time.
     pub fn of(config: &LeaderConfig, experiment: &Experiment, until: Tick) -> Cost {
-        let told = &*experiment.recording;
+        let recording = &*experiment.recording;
         let of = |is_write| {
-            let those = told.operations().iter().filter(|operation| operation.action.is_write() == is_write);
+            let those = recording.operations().iter().filter(|operation| operation.action.is_write() == is_write);
             those.cloned().collect::<Vec<Operation>>()
         };
         let writes = of(true);
         let lost = experiment.verdict(Property::NoAckedWriteLost);
         Cost {
-            without_leader: without_able_leader(told, config.acks + 1, until),
-            n_failovers: n_failovers(&reigns(told)),
+            without_leader: without_able_leader(recording, config.acks + 1, until),
+            n_failovers: n_failovers(&reigns(recording)),
             n_writes_unanswered: writes.iter().filter(|write| write.returned.is_some() && !is_answered(write)).count(),
             n_writes_lost: lost.map_or(0, |verdict| verdict.violations.len()),
             writes: Latencies::of(&writes),

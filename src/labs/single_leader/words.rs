@@ -116,8 +116,8 @@ pub fn entry(cell: &Cell) -> String {
         Stage::Held => "stored",
         Stage::Discarded => "✗ discarded",
     };
-    let told = if cell.is_told { ", ✓ confirmed" } else { "" };
-    format!("term {}, {stage}{told}", cell.term)
+    let confirmed = if cell.is_told { ", ✓ confirmed" } else { "" };
+    format!("term {}, {stage}{confirmed}", cell.term)
 }
 
 pub fn variant(variant: Variant) -> &'static str {

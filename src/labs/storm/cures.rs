@@ -149,7 +149,7 @@ mod tests {
         assert_eq!(named.map(back), [0, N_RUNS, N_RUNS, 0]);
         // A budget brings the service back, if one waits for it.
         let budget = CURES.iter().position(|cure| cure.name.starts_with("5 retries")).expect("a cure");
-        let [said, more] = crate::labs::storm::words::tally(&tallies[budget]);
-        assert!(tallies[budget].n_back == N_RUNS && more.contains("formula: 448"), "{said}, {more}");
+        let [headline, more] = crate::labs::storm::words::tally(&tallies[budget]);
+        assert!(tallies[budget].n_back == N_RUNS && more.contains("formula: 448"), "{headline}, {more}");
     }
 }

@@ -112,13 +112,13 @@ impl Drawing {
         let crack = format!("{} scale({})", moved(busy[0], busy[1]), if is_tall { "0.9" } else { "1.5" });
         let is_well = moment.server == Server::Well;
         let (over, below, name_size, size_below) = if is_tall { (3, 19, 24, 14) } else { (4, 27, 27, 18) };
-        let said = words::server(moment.server, self.settings.capacity_per_s);
+        let caption = words::server(moment.server, self.settings.capacity_per_s);
         html! {
             <>
                 <g class={if is_down { "server down" } else { "server" }}>
                     { machine_of_lines([x, y], [width, height], over) }
                     { text("name", name, name_size, "A") }
-                    { text(if is_well { "soft" } else { "bad" }, [x, y + height / 2 + below], size_below, said) }
+                    { text(if is_well { "soft" } else { "bad" }, [x, y + height / 2 + below], size_below, caption) }
                 </g>
                 <path {class} d={squares(&mut shown.into_iter(), size)} />
                 <path class="hatch" d={hatches(&work, size)} />
@@ -164,8 +164,8 @@ impl Drawing {
         let spans = |spans: &[[i32; 2]], y: i32| -> String {
             spans.iter().map(|[from, to]| format!("M{from} {y}H{to}")).collect()
         };
-        let note = |(at, (said, x, y, is_bad)): (usize, &(&'static str, i32, i32, bool))| {
-            html! { <key={at}>{ text(if *is_bad { "bad halo" } else { "halo" }, [*x, *y], size, *said) }</> }
+        let note = |(at, (label, x, y, is_bad)): (usize, &(&'static str, i32, i32, bool))| {
+            html! { <key={at}>{ text(if *is_bad { "bad halo" } else { "halo" }, [*x, *y], size, *label) }</> }
         };
         html! {
             <>

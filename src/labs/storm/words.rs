@@ -158,7 +158,7 @@ fn times(permille: u32) -> String {
 
 /// What stands below the server.
 pub fn server(server: Server, capacity_per_s: u32) -> String {
-    let said = match server {
+    let caption = match server {
         Server::Well => return format!("up to {} a second", grouped(capacity_per_s.into())),
         Server::Wasting => "works for nobody",
         Server::Troubled(Trouble::Stopped) => "down",
@@ -166,7 +166,7 @@ pub fn server(server: Server, capacity_per_s: u32) -> String {
         Server::Troubled(Trouble::Shard) => "one shard fails",
         Server::Troubled(Trouble::Down) => "refuses everybody",
     };
-    said.to_owned()
+    caption.to_owned()
 }
 
 /// What a card stands for.

@@ -81,10 +81,10 @@ fn parts(topic: &'static Topic) -> [Pack; 3] {
 /// The labs that a topic's texts lead to, whichever field of them names it.
 fn linked_labs(topic: &'static Topic) -> Vec<Route> {
     // What Debug says names every field, those of tomorrow as well. The glossary belongs to all topics.
-    let said = parts(topic).into_iter().take(2).filter_map(Pack::texts).map(|texts| format!("{texts:?}"));
-    let said: String = said.collect();
+    let source = parts(topic).into_iter().take(2).filter_map(Pack::texts).map(|texts| format!("{texts:?}"));
+    let source: String = source.collect();
     let is_named =
-        |id: &str| ["Lab(\"", "lab: \"", "lab: Some(\""].iter().any(|way| said.contains(&format!("{way}{id}\"")));
+        |id: &str| ["Lab(\"", "lab: \"", "lab: Some(\""].iter().any(|way| source.contains(&format!("{way}{id}\"")));
     content::LABS.iter().filter(|lab| is_named(lab.id)).map(Route::Lab).collect()
 }
 

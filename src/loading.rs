@@ -171,8 +171,8 @@ pub fn looks(lab: &str) -> Option<JsFuture> {
 /// Fetches what a lab asks its visitors, which its page does not wait for, and renders anew; what is said meanwhile.
 #[hook]
 pub fn use_lessons(lab: &'static str) -> AttrValue {
-    let said = use_state(|| AttrValue::from("Fetching the questions …"));
-    let setter = said.setter();
+    let status = use_state(|| AttrValue::from("Fetching the questions …"));
+    let setter = status.setter();
     use_effect_with(lab, move |&lab| {
         spawn_local(async move {
             let fetched = fetch_lessons(lab).await;
@@ -182,7 +182,7 @@ pub fn use_lessons(lab: &'static str) -> AttrValue {
             });
         });
     });
-    (*said).clone()
+    (*status).clone()
 }
 
 async fn fetch_lessons(lab: &'static str) -> Result<(), String> {

@@ -57,9 +57,9 @@ mod tests {
 
     fn check(then: &str, expect: Expect) {
         let changes = [(2, "a crash loses more"), (3, "hints are handed over at once")];
-        let said = difference_of(then, "9pf9z79", 3, &changes);
-        let said = said.map(|(title, text)| format!("{title}.\n{}\n", text.replace(". ", ".\n")));
-        expect.assert_eq(&said.unwrap_or_default());
+        let warning = difference_of(then, "9pf9z79", 3, &changes);
+        let warning = warning.map(|(title, text)| format!("{title}.\n{}\n", text.replace(". ", ".\n")));
+        expect.assert_eq(&warning.unwrap_or_default());
     }
 
     #[test]
@@ -148,8 +148,8 @@ mod tests {
     proptest! {
         #[test]
         fn whatever_a_link_says_of_its_trace_is_answered_briefly(then in "\\PC*") {
-            let said = difference(&then, "9pf9z79").map_or(0, |(_, text)| text.chars().count());
-            prop_assert!(said < 400);
+            let n_chars = difference(&then, "9pf9z79").map_or(0, |(_, text)| text.chars().count());
+            prop_assert!(n_chars < 400);
         }
     }
 }

@@ -59,7 +59,7 @@ fn show_panic(info: &panic::PanicHookInfo<'_>) {
     let _ = write_panic(&info.to_string());
 }
 
-fn write_panic(what: &str) -> Option<()> {
+fn write_panic(message: &str) -> Option<()> {
     let document = browser::document()?;
     if document.get_element_by_id("panic").is_some() {
         return None;
@@ -81,7 +81,7 @@ fn write_panic(what: &str) -> Option<()> {
     add(&panel, "p", "The page stopped, and that is our fault. Nothing you saved is lost. This link shows it again:")?;
     let link = add(&add(&panel, "p", "")?, "a", &address)?;
     link.set_attribute("href", &address).ok()?;
-    add(&panel, "pre", what)?;
+    add(&panel, "pre", message)?;
     // A link and not a button: a button would need the program that has just ended.
     let reload = add(&panel, "a", "Reload this page")?;
     reload.set_attribute("href", &address).ok()?;

@@ -55,7 +55,7 @@ fn name(items: &[Item], minutes: u8) -> String {
     for item in items {
         take(&item.card.id);
         take(&plain(&item.text(&item.card.prompt)));
-        item.offered().iter().for_each(|said| take(&said.plain()));
+        item.offered().iter().for_each(|option| take(&option.plain()));
     }
     prng::short_name(hash.mixed())
 }

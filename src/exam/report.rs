@@ -85,7 +85,7 @@ impl<'a> Report<'a> {
         for (at, (item, mark)) in self.items().enumerate() {
             let sign = if mark.is_right { "right" } else { "not right" };
             text += &format!("\n{}. {} ({sign})\n", at + 1, plain(&item.text(&item.card.prompt)));
-            let given = mark.given.as_ref().map_or("nothing".to_owned(), |said| said.plain());
+            let given = mark.given.as_ref().map_or("nothing".to_owned(), |answer| answer.plain());
             text += &format!("   answered: {given}\n");
             if !mark.is_right {
                 text += &format!("   right: {}\n", mark.right.plain());
@@ -157,7 +157,7 @@ mod tests {
             let head = format!("Faultline: 2 of 6 right in 2 min 5 s\nExam {}, seed 7, 6 ques", report.paper.name);
             assert!(text.starts_with(&head), "{text}");
             assert!(text.contains("https://example.org/exam/?seed=7\n"), "{text}");
-            let count = |what: &str| text.matches(what).count();
+            let count = |needle: &str| text.matches(needle).count();
             assert_eq!((count("(right)"), count("(not right)"), count("   right: ")), (2, 4, 4));
             assert_eq!((count("   answered: nothing"), usize::from(count("   belief: ") > 1)), (3, 0));
         });
@@ -185,8 +185,8 @@ mod tests {
 
     #[test]
     fn times_are_said() {
-        for (ms, said) in [(0, "0 s"), (59_999, "59 s"), (60_000, "1 min"), (125_500, "2 min 5 s")] {
-            assert_eq!(of_time(ms), said);
+        for (ms, expected) in [(0, "0 s"), (59_999, "59 s"), (60_000, "1 min"), (125_500, "2 min 5 s")] {
+            assert_eq!(of_time(ms), expected);
         }
     }
 }

@@ -120,8 +120,8 @@ impl<C: Scripted> Value<C> for ScriptSteps {
 
 /// What is to be said of steps that name replicas which a cluster of so many does not have.
 pub fn missing(steps: &[Step], n_replicas: u8) -> Vec<String> {
-    let said = |step: &Step| Some(words::missing(step, step.missing(n_replicas)?, n_replicas));
-    steps.iter().filter_map(said).collect()
+    let warning = |step: &Step| Some(words::missing(step, step.missing(n_replicas)?, n_replicas));
+    steps.iter().filter_map(warning).collect()
 }
 
 struct ScriptAt;

@@ -38,8 +38,8 @@ fn go_to(operation: &Operation, playhead: &Playhead) -> Html {
 
 fn answer(side: &Account, operation: &Operation, first: &Account) -> Html {
     let Some(own) = side.counterpart(operation, first.operations()) else { return Html::default() };
-    let (class, said) = words::saw(side, own);
-    html! { <span {class}>{ said }</span> }
+    let (class, text) = words::saw(side, own);
+    html! { <span {class}>{ text }</span> }
 }
 
 /// The conflicting writes and what became of them.

@@ -52,7 +52,7 @@ fn verdict_line(experiment: &Experiment, verdict: &Verdict, remarks: &[(Property
         None => words::promise(verdict.property).to_owned(),
     };
     let remarks = remarks.iter().filter(|(property, _)| *property == verdict.property);
-    let sentence = remarks.fold(sentence, |said, (_, remark)| format!("{said} {remark}"));
+    let sentence = remarks.fold(sentence, |so_far, (_, remark)| format!("{so_far} {remark}"));
     let mut name = words::property(verdict.property).to_owned();
     if verdict.property == Property::Available && standing == Standing::Kept && !answers_all(experiment) {
         name.push_str(words::BUT_CRASHED);

@@ -90,8 +90,8 @@ pub fn outcome(experiment: &Experiment) -> Vec<String> {
     lines.extend(experiment.verdicts().iter().map(|verdict| finding(verdict, &*experiment.recording)));
     lines.extend(remarks(experiment).into_iter().map(|(_, remark)| remark));
     for verdict in experiment.verdicts().iter() {
-        let told = verdict.violations.iter().take(SPELLED_OUT_MAX);
-        lines.extend(told.map(|violation| violation.sentence(operations)));
+        let spelled_out = verdict.violations.iter().take(SPELLED_OUT_MAX);
+        lines.extend(spelled_out.map(|violation| violation.sentence(operations)));
     }
     lines
 }
@@ -302,7 +302,7 @@ pub fn saw(run: &Account, operation: &Operation) -> (&'static str, String) {
         Some(end) => format!(" · {}", span(end - operation.invoked)),
         None => String::new(),
     };
-    let told = match &operation.outcome {
+    let answer = match &operation.outcome {
         Outcome::Done(seen) if operation.action == Command::Read => values(seen, run.experiment.is_united),
         Outcome::Done(_) => "done".to_owned(),
         Outcome::Declined(seen) => format!("declined: there is {}", values(seen, run.experiment.is_united)),
@@ -312,9 +312,9 @@ pub fn saw(run: &Account, operation: &Operation) -> (&'static str, String) {
         Outcome::Pending => return ("refused", "no answer yet".to_owned()),
     };
     match (is_lost, is_stale) {
-        (true, _) => ("wrong", format!("{told}, and lost{after}")),
-        (_, true) => ("wrong", format!("{told}, stale{after}")),
-        _ => ("", format!("{told}{after}")),
+        (true, _) => ("wrong", format!("{answer}, and lost{after}")),
+        (_, true) => ("wrong", format!("{answer}, stale{after}")),
+        _ => ("", format!("{answer}{after}")),
     }
 }
 

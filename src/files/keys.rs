@@ -103,10 +103,10 @@ mod tests {
 
     /// The keys of a list with their reads, or what is asked.
     fn check(bytes: &[u8], part: Option<usize>, expect: &str) {
-        let said = match plan(bytes, Reading { letters: None, part }) {
+        let actual = match plan(bytes, Reading { letters: None, part }) {
             Err(Unread::Fault(why)) => why.to_owned(),
             Err(Unread::Doubt(doubt)) => {
-                doubt.answers.iter().map(|(said, _)| said.as_str()).collect::<Vec<_>>().join(" | ")
+                doubt.answers.iter().map(|(label, _)| label.as_str()).collect::<Vec<_>>().join(" | ")
             }
             Ok(plan) => {
                 let mut reader = Reader::new(bytes.len());
@@ -122,7 +122,7 @@ mod tests {
                     .join(" ")
             }
         };
-        assert_eq!(said, expect, "{}", String::from_utf8_lossy(bytes));
+        assert_eq!(actual, expect, "{}", String::from_utf8_lossy(bytes));
     }
 
     #[test]

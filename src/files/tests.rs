@@ -16,7 +16,7 @@ fn told(bytes: &[u8], reading: Reading) -> String {
         Ok(read) => read.cards.first().map_or_else(String::new, |card| card.prompt.clone()),
         Err(Unread::Fault(why)) => why.to_owned(),
         Err(Unread::Doubt(doubt)) => {
-            doubt.answers.iter().map(|(said, _)| said.as_str()).collect::<Vec<_>>().join(" | ")
+            doubt.answers.iter().map(|(label, _)| label.as_str()).collect::<Vec<_>>().join(" | ")
         }
     }
 }
@@ -49,8 +49,8 @@ fn a_deck_is_the_same_in_every_encoding_that_can_be_told() {
 #[test]
 fn letters_that_may_be_others_are_asked_about() {
     let bytes = in_page("question,answer\nUn système très sûr ?,oui\n", "windows-1252");
-    let said = told(&bytes, Reading::default());
-    assert!(said.starts_with("Un système très sûr ?,oui | "), "{said}");
+    let choices = told(&bytes, Reading::default());
+    assert!(choices.starts_with("Un système très sûr ?,oui | "), "{choices}");
     let reading = Reading { letters: Some("windows-1252"), part: None };
     assert_eq!(told(&bytes, reading), "Un système très sûr ?");
 }

@@ -89,13 +89,13 @@ pub fn use_story<C: Config>(session: &Session<C>) -> Story<C> {
         *use_memo(site.n_moves, |_| !embed::is_on() || embed::tells_story() && site.location.query.is_empty());
     let steps = use_memo((asked.map(|preset| preset.id), is_told), |_| {
         let story = || content::story(C::LAB).filter(|_| is_told).unwrap_or_default();
-        let told = asked.map_or_else(story, content::asked);
+        let story_steps = asked.map_or_else(story, content::asked);
         let run = |step: &Step| {
             let run = C::from_query(&link::from_readable(step.scenario)).0;
             // A question of its own is asked before anything has happened.
             if asked.is_some() && step.is_question() { from_start(run) } else { run }
         };
-        told.iter().map(|step| (run(step), step)).collect::<Vec<_>>()
+        story_steps.iter().map(|step| (run(step), step)).collect::<Vec<_>>()
     });
     let place = use_state(|| {
         let nth = hall::nth_step(session.shown.as_ref());
@@ -216,7 +216,7 @@ impl<C: Config> Story<C> {
             let (session, story) = (session.clone(), self.clone());
             Callback::from(move |(to, guess): (usize, Option<usize>)| story.go(&session, to, guess))
         };
-        let told = Told {
+        let telling = Told {
             steps: self.steps.iter().map(|(_, step)| *step).collect(),
             place: *self.place,
             at: self.current(&session.config),
@@ -224,7 +224,7 @@ impl<C: Config> Story<C> {
             on_go,
             on_present: self.on_present(session),
         };
-        told.view(playhead, on_end)
+        telling.view(playhead, on_end)
     }
 
     fn go(&self, session: &Session<C>, to: usize, guess: Option<usize>) {
@@ -303,9 +303,9 @@ impl Told {
             (Some(at), _) if self.steps[at].is_question() => self.question(at),
             (Some(at), _) => self.step(at, playhead, on_end),
             (None, Some(reached)) => {
-                let said = html! { <span class="said">{ changing(OWN_RUN) }</span> };
+                let sentence = html! { <span class="said">{ changing(OWN_RUN) }</span> };
                 self.section(
-                    said,
+                    sentence,
                     nothing(),
                     Moves { class: "primary", name: RETURN, on_lead: self.to(reached), again: None },
                 )
@@ -332,7 +332,7 @@ impl Told {
             playhead.is_none_or(|playhead| playhead.at >= end_of(step).unwrap_or(playhead.end).min(playhead.end));
         let guess = self.place.guess.filter(|_| self.place.reached == Some(at));
         let guess = guess.zip(at.checked_sub(1)).map(|(guess, question)| (guess, self.steps[question].choices[guess]));
-        let said = html! {
+        let narration = html! {
             <span class="said">
                 { for guess.map(|(guess, text)| guessed(guess == 0, is_over, text)) }
                 { changing(step.say) }
@@ -344,22 +344,22 @@ impl Told {
             false => on_end.reform(|_: MouseEvent| ()),
         };
         let again = playhead.map(|_| self.on_go.reform(move |_: MouseEvent| (at, guess.map(|(guess, _)| guess))));
-        self.section(said, nothing(), Moves { class: "primary", name: step.next, on_lead, again })
+        self.section(narration, nothing(), Moves { class: "primary", name: step.next, on_lead, again })
     }
 
     fn question(&self, at: usize) -> Html {
         let step = self.steps[at];
-        let said = html! { <span class="said">{ changing(step.say) }</span> };
+        let prompt = html! { <span class="said">{ changing(step.say) }</span> };
         let choice = |guess: usize| {
             let onclick = self.on_go.reform(move |_: MouseEvent| (at + 1, Some(guess)));
             html! { <li key={guess}><button type="button" {onclick}>{ changing(step.choices[guess]) }</button></li> }
         };
         let choices = html! { <ol class="guesses">{ for order_of(step).into_iter().map(choice) }</ol> };
-        self.section(said, choices, Moves { class: "show", name: SHOW, on_lead: self.to(at + 1), again: None })
+        self.section(prompt, choices, Moves { class: "show", name: SHOW, on_lead: self.to(at + 1), again: None })
     }
 
     /// The numbers of the steps, what is said, what can be chosen, and where one can go.
-    fn section(&self, said: Html, choices: Html, moves: Moves) -> Html {
+    fn section(&self, narration: Html, choices: Html, moves: Moves) -> Html {
         let number = |nth: usize| {
             let onclick = self.to(nth);
             let (current, label) = ((self.at == Some(nth)).then_some("step"), format!("Step {}", nth + 1));
@@ -385,7 +385,7 @@ impl Told {
         html! {
             <section {class} aria-label="Story" {onkeydown}>
                 <ol class="story-steps" aria-label="Steps">{ for (0..self.steps.len()).map(number) }</ol>
-                <p class="say" aria-live="polite" data-room={self.longest()}>{ said }</p>
+                <p class="say" aria-live="polite" data-room={self.longest()}>{ narration }</p>
                 { choices }
                 <p class="story-moves">
                     <button type="button" class={moves.class} onclick={moves.on_lead}>{ changing(moves.name) }</button>

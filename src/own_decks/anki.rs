@@ -35,8 +35,8 @@ impl Head {
         let mut head = Head::default();
         for line in text.lines() {
             let note = line.strip_prefix('#').and_then(|note| note.split_once(':'));
-            let (key, said) = match (note, line.strip_prefix("sep=")) {
-                (Some((key, said)), _) if is_known(key) => (key.trim(), said.trim_end()),
+            let (key, value) = match (note, line.strip_prefix("sep=")) {
+                (Some((key, value)), _) if is_known(key) => (key.trim(), value.trim_end()),
                 (_, Some(sign)) => ("separator", sign),
                 _ => break,
             };
@@ -46,11 +46,11 @@ impl Head {
             }
             head.n_lines += 1;
             head.is_anki |= line.starts_with('#');
-            head.is_html |= key == "html" && said == "true";
+            head.is_html |= key == "html" && value == "true";
             if key == "separator" {
-                head.separator = separator(said);
+                head.separator = separator(value);
             }
-            let column = key.ends_with(" column").then(|| said.trim().parse::<usize>().ok()).flatten();
+            let column = key.ends_with(" column").then(|| value.trim().parse::<usize>().ok()).flatten();
             head.others.extend(column.and_then(|n| n.checked_sub(1)));
         }
         head
@@ -61,8 +61,8 @@ fn is_known(key: &str) -> bool {
     KEYS.contains(&key.trim().trim_end_matches(" column"))
 }
 
-fn separator(said: &str) -> Option<char> {
-    let named = match said.to_ascii_lowercase().as_str() {
+fn separator(value: &str) -> Option<char> {
+    let named = match value.to_ascii_lowercase().as_str() {
         "tab" | "\\t" | "" => '\t',
         "comma" => ',',
         "semicolon" => ';',
@@ -218,12 +218,12 @@ mod tests {
     #[test]
     fn a_text_with_gaps_asks_for_what_is_in_them() {
         let row = |text: &str| vec![Field { name: "question", n: 0, text: text.to_owned(), place: Default::default() }];
-        let said =
+        let fields_of =
             |text: &str| with_gaps(row(text)).into_iter().map(|field| field.text).collect::<Vec<_>>().join(" / ");
         assert_eq!(
-            said("{{c1::Two}} of three are a {{c2::majority::how many?}}."),
+            fields_of("{{c1::Two}} of three are a {{c2::majority::how many?}}."),
             "[…] of three are a [how many?]. / Two, majority"
         );
-        assert_eq!(said("a {{c1 b"), "a {{c1 b");
+        assert_eq!(fields_of("a {{c1 b"), "a {{c1 b");
     }
 }

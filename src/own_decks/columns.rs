@@ -134,13 +134,13 @@ mod tests {
 
     #[test]
     fn columns_that_nobody_needs_are_told_in_one_line() {
-        let said = |names: &str| {
+        let note_for = |names: &str| {
             let row: Row = names.split(',').map(|name| (name.to_owned(), Place::default())).collect();
             left_out(&row, &of(&row)).unwrap_or_default()
         };
-        assert_eq!(said("question,answer,"), "");
-        assert_eq!(said("Nr.,question,answer"), "The column “Nr.” was left out.");
-        assert_eq!(said("Nr.,question,answer,page"), "The columns “Nr.” and “page” were left out.");
-        assert_eq!(said("i,j,k,l,m,n,question"), "The columns “i”, “j”, “k”, “l” and 2 more were left out.");
+        assert_eq!(note_for("question,answer,"), "");
+        assert_eq!(note_for("Nr.,question,answer"), "The column “Nr.” was left out.");
+        assert_eq!(note_for("Nr.,question,answer,page"), "The columns “Nr.” and “page” were left out.");
+        assert_eq!(note_for("i,j,k,l,m,n,question"), "The columns “i”, “j”, “k”, “l” and 2 more were left out.");
     }
 }

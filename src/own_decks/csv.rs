@@ -30,12 +30,12 @@ pub fn kept(text: &str) -> Read {
     read
 }
 
-/// Where a row begins, and what it says of a card; `said` is what a cell says.
+/// Where a row begins, and what it says of a card; `cell_text` gives what a cell says.
 pub fn fields(
     row: Result<Row, Fault>,
     columns: &[Column],
     separator: char,
-    said: Said,
+    cell_text: Said,
 ) -> (Place, Result<Vec<Field>, Fault>) {
     let row = match row {
         Ok(row) => row,
@@ -51,13 +51,13 @@ pub fn fields(
     };
     if found > columns.len() && !sign.is_empty() {
         let n = columns.len();
-        let what = format!(
+        let message = format!(
             "it has {found} cells and the first line {n}: put a text with a {sign} in quotes, `\"a{separator} b\"`"
         );
-        return (place, Err(Fault { place, what }));
+        return (place, Err(Fault { place, what: message }));
     }
     let field = |((text, place), column): ((String, Place), &Column)| {
-        column.map(|(name, n)| Field { name, n, text: said(text), place })
+        column.map(|(name, n)| Field { name, n, text: cell_text(text), place })
     };
     (place, Ok(row.into_iter().zip(columns).filter_map(field).collect()))
 }
@@ -76,7 +76,7 @@ pub fn for_spreadsheets(cards: &[Draft]) -> String {
     format!("{MARK}{}", written(cards, cell))
 }
 
-fn written(cards: &[Draft], said: fn(String) -> String) -> String {
+fn written(cards: &[Draft], to_cell: fn(String) -> String) -> String {
     let rows: Vec<Vec<Field>> = cards.iter().map(Draft::fields).collect();
     let mut columns: Vec<(usize, usize, usize)> = Vec::new();
     for field in rows.iter().flatten() {
@@ -93,7 +93,7 @@ fn written(cards: &[Draft], said: fn(String) -> String) -> String {
     for row in &rows {
         let cell = |(_, n, rank): &(usize, usize, usize)| {
             let field = row.iter().find(|field| field.name == NAMES[*rank] && field.n == *n);
-            field.map_or_else(String::new, |field| said(field.text.clone()))
+            field.map_or_else(String::new, |field| to_cell(field.text.clone()))
         };
         text += &line(columns.iter().map(cell));
     }

@@ -174,8 +174,8 @@ fn tidied(fields: &[Field]) -> Result<Vec<Field>, Fault> {
         let text = lines(&field.text);
         let n = text.chars().count();
         if n > TEXT_MAX {
-            let what = format!("this text has {n} characters; shorten it to {TEXT_MAX}");
-            return Err(Fault { place: field.place, what });
+            let message = format!("this text has {n} characters; shorten it to {TEXT_MAX}");
+            return Err(Fault { place: field.place, what: message });
         }
         Ok(Field { text, ..field.clone() })
     };
@@ -202,8 +202,8 @@ impl<'a> Form<'a> {
         self.fields.iter().find(|field| field.name == name && field.n == n)
     }
 
-    fn fault(&self, what: impl Into<String>) -> Fault {
-        Fault { place: self.place, what: what.into() }
+    fn fault(&self, message: impl Into<String>) -> Fault {
+        Fault { place: self.place, what: message.into() }
     }
 
     fn kind(&self) -> Result<Kind, Fault> {
@@ -230,14 +230,15 @@ impl<'a> Form<'a> {
                 (Some(field), _) => {
                     let is_known = wrong.iter().any(|known| known.text == field.text);
                     if is_known || self.one("answer") == Some(&field.text) {
-                        let what = "this wrong answer is the same as another answer; change it".to_owned();
-                        return Err(Fault { place: field.place, what });
+                        let message = "this wrong answer is the same as another answer; change it".to_owned();
+                        return Err(Fault { place: field.place, what: message });
                     }
                     wrong.push(Wrong { text: field.text.clone(), belief: text_of(belief), because: text_of(why) });
                 }
                 (None, Some(field)) => {
-                    let what = "this says why an answer is wrong that is not there; write the answer, too".to_owned();
-                    return Err(Fault { place: field.place, what });
+                    let message =
+                        "this says why an answer is wrong that is not there; write the answer, too".to_owned();
+                    return Err(Fault { place: field.place, what: message });
                 }
                 (None, None) => {}
             }
@@ -247,7 +248,7 @@ impl<'a> Form<'a> {
 
     fn number(&self, place: Place) -> Result<Kind, Fault> {
         let [answer, unit, tolerance] = ["answer", "unit", "tolerance"].map(|name| self.one(name).unwrap_or_default());
-        numeric(answer, unit, tolerance).map_err(|what| Fault { place, what })?;
+        numeric(answer, unit, tolerance).map_err(|message| Fault { place, what: message })?;
         Ok(Kind::Number { unit: unit.to_owned(), tolerance: tolerance.to_owned() })
     }
 
@@ -261,8 +262,9 @@ impl<'a> Form<'a> {
         let scenario = self.one("scenario").unwrap_or_default();
         if content::lab(&field.text).is_none() || scenario.len() > QUERY_MAX {
             let name = shortened(&field.text);
-            let what = format!("there is no lab `{name}`; its name stands in its address, as `quorum` in labs/quorum/");
-            return Err(Fault { place: field.place, what });
+            let message =
+                format!("there is no lab `{name}`; its name stands in its address, as `quorum` in labs/quorum/");
+            return Err(Fault { place: field.place, what: message });
         }
         Ok(Some((field.text.clone(), scenario.to_owned())))
     }
@@ -271,13 +273,13 @@ impl<'a> Form<'a> {
 fn order(steps: &[&Field]) -> Result<Kind, Fault> {
     let place = steps.first().map_or_else(Place::default, |step| step.place);
     if !N_STEPS.contains(&steps.len()) {
-        let what = format!("an order has {} to {} steps, not {}", N_STEPS.start(), N_STEPS.end(), steps.len());
-        return Err(Fault { place, what });
+        let message = format!("an order has {} to {} steps, not {}", N_STEPS.start(), N_STEPS.end(), steps.len());
+        return Err(Fault { place, what: message });
     }
     for (at, step) in steps.iter().enumerate() {
         if steps[..at].iter().any(|before| before.text == step.text) {
-            let what = "this step is the same as one before; change it".to_owned();
-            return Err(Fault { place: step.place, what });
+            let message = "this step is the same as one before; change it".to_owned();
+            return Err(Fault { place: step.place, what: message });
         }
     }
     Ok(Kind::Order(steps.iter().map(|step| step.text.clone()).collect()))

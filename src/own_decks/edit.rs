@@ -121,13 +121,13 @@ mod tests {
     }
 
     /// What came of some changes, and the deck in the end.
-    fn check(edits: &[Edit], said: &str, cards: &str) {
+    fn check(edits: &[Edit], expected_message: &str, cards: &str) {
         let mut deck = deck();
         let mut edited = Ok("");
         for edit in edits {
             edited = edit.apply(&mut deck);
         }
-        assert_eq!(edited.unwrap_or_else(|fault| Box::leak(fault.into_boxed_str())), said);
+        assert_eq!(edited.unwrap_or_else(|fault| Box::leak(fault.into_boxed_str())), expected_message);
         let card = |card: &Draft| format!("{} {} {}", card.id, card.prompt, card.answer);
         assert_eq!(deck.cards.iter().map(card).collect::<Vec<_>>().join(" · "), cards);
         assert_eq!(csv::kept(&csv::write(&deck.cards)).cards, deck.cards, "it is kept as it is");

@@ -56,11 +56,11 @@ impl Decimals {
                 Decimals::Point => figure.contains('.'),
                 Decimals::Comma => figure.contains(','),
                 Decimals::Usual | Decimals::Open => {
-                    let (said, part) = (shortened(&figure), thousandths.trim_end_matches('0'));
+                    let (quoted, part) = (shortened(&figure), thousandths.trim_end_matches('0'));
                     let part = if part.is_empty() { "0" } else { part };
-                    let what =
-                        format!("`{said}` can be {whole}.{part} or {whole}{thousandths}; write the one you mean");
-                    return Err(Fault { place: field.place, what });
+                    let message =
+                        format!("`{quoted}` can be {whole}.{part} or {whole}{thousandths}; write the one you mean");
+                    return Err(Fault { place: field.place, what: message });
                 }
             };
             let plain = format!("{whole}{}{thousandths}", if begins_decimals { "." } else { "" });
@@ -111,11 +111,11 @@ mod tests {
         let row = |answer: &str| vec![field("answer", answer), field("unit", "count")];
         let rows: Vec<Vec<Field>> = answers.split(' ').map(row).collect();
         let decimals = Decimals::of(rows.iter(), separator);
-        let said = rows.into_iter().map(|row| match decimals.settle(row) {
+        let settled = rows.into_iter().map(|row| match decimals.settle(row) {
             Ok(row) => row[0].text.clone(),
             Err(fault) => fault.what,
         });
-        assert_eq!(said.collect::<Vec<_>>().join(" "), expect, "{answers}");
+        assert_eq!(settled.collect::<Vec<_>>().join(" "), expect, "{answers}");
     }
 
     #[test]

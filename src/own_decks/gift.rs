@@ -28,7 +28,7 @@ pub fn read(text: &str) -> Option<Read> {
         let place = Place { line, column: 1 };
         let question = Question::of(&text).ok_or("it has no answers in braces, such as `{=right ~wrong}`");
         let row = question.and_then(|question| question.fields(place, &mut names));
-        (place, row.map_err(|what| Fault { place, what: what.to_owned() }))
+        (place, row.map_err(|message| Fault { place, what: message.to_owned() }))
     });
     let rows = rows.collect();
     finish(rows, '\t', &mut read);

@@ -40,11 +40,11 @@ impl DecksHandle {
     /// it, it comes back. Its topic has the change after a [`refresh`](Self::refresh).
     pub fn edit(&self, shown: &OwnDeck, edit: Edit) -> Edited {
         let (shown, edited) = (shown.clone(), Rc::new(RefCell::new(Ok(""))));
-        let told = edited.clone();
+        let outcome = edited.clone();
         self.change(move |shelf| {
             let mut deck = shelf.deck(&shown.id).unwrap_or(&shown).clone();
-            *told.borrow_mut() = edit.apply(&mut deck);
-            if told.borrow().is_ok() {
+            *outcome.borrow_mut() = edit.apply(&mut deck);
+            if outcome.borrow().is_ok() {
                 replace(shelf, deck);
             }
         });
@@ -156,12 +156,12 @@ impl Kept {
         };
         let (status, texts) = (found.status(written), DECKS.texts(storage).unwrap_or_default());
         let shelf = Rc::new(shelf);
-        let (topics, told) = if is_change || shelf == self.told {
+        let (topics, topics_shelf) = if is_change || shelf == self.told {
             (self.topics.clone(), self.told.clone())
         } else {
             (content::take_own_topics(shelf.decks().iter().map(topic_of).collect()), shelf.clone())
         };
-        Kept { shelf, status, topics, told, texts }
+        Kept { shelf, status, topics, told: topics_shelf, texts }
     }
 }
 

@@ -111,8 +111,9 @@ impl Read {
         });
         let card = card.and_then(|card| match () {
             () if is_there(&card.id) => {
-                let what = format!("a card above has the same id, `{}`; give this one another, or remove it", card.id);
-                Err(Fault { place, what })
+                let message =
+                    format!("a card above has the same id, `{}`; give this one another, or remove it", card.id);
+                Err(Fault { place, what: message })
             }
             () if self.cards.len() == N_CARDS_MAX => Err(Fault {
                 place,
@@ -136,8 +137,9 @@ impl Read {
     /// A file that is longer than is read.
     fn too_long(bytes: usize) -> Read {
         let mut read = Read::default();
-        let what = format!("the file has {bytes} bytes, and at most {BYTES_MAX} are read; put its cards into several");
-        read.note(Fault { place: Place { line: 1, column: 1 }, what });
+        let message =
+            format!("the file has {bytes} bytes, and at most {BYTES_MAX} are read; put its cards into several");
+        read.note(Fault { place: Place { line: 1, column: 1 }, what: message });
         read
     }
 

@@ -16,8 +16,8 @@ const PPM: std::ops::RangeInclusive<u32> = 100..=500_000;
 pub fn with_known_unit(fields: &mut [Field]) {
     let at = |name| fields.iter().position(|field| field.name == name);
     let (Some(answer), Some(unit)) = (at("answer"), at("unit")) else { return };
-    let (said, name) = (&fields[answer].text, fields[unit].text.to_ascii_lowercase());
-    let whole = if said.ends_with(&name) { said.clone() } else { format!("{said} {name}") };
+    let (figure, name) = (&fields[answer].text, fields[unit].text.to_ascii_lowercase());
+    let whole = if figure.ends_with(&name) { figure.clone() } else { format!("{figure} {name}") };
     let is_known = Unit::ALL.iter().any(|(known, _)| *known == name);
     let reads = |(_, unit): &&(&str, Unit)| answer::parse(&whole, *unit).is_ok();
     let known = [("percent", Unit::Percent), ("duration", Unit::Duration)];
@@ -89,8 +89,8 @@ mod tests {
             ("7", "count", "some", "a tolerance is `1%`, `exact`, or as much in the unit itself, not `some`"),
             ("0.5", "share", "0.1", "a tolerance is "),
         ] {
-            let said = numeric(answer, unit, tolerance).expect_err("a fault");
-            assert!(said.starts_with(why), "{said}");
+            let message = numeric(answer, unit, tolerance).expect_err("a fault");
+            assert!(message.starts_with(why), "{message}");
         }
     }
 }

@@ -84,19 +84,20 @@ impl Naming {
 
     fn right(self, key: &Field, options: &[Field]) -> Result<usize, Fault> {
         let Right { by_place, by_words } = Right::of(&key.text, &options.iter().collect::<Vec<_>>());
-        let (said, n) = (shortened(&key.text), options.len());
+        let (quoted, n) = (shortened(&key.text), options.len());
         match (self, &by_place[..], by_words) {
             (Naming::Words, _, Some(at)) | (_, [], Some(at)) => Ok(at),
             (Naming::Either, &[place], Some(at)) if place != at => {
-                let what = format!("`{said}` can be the place of the right answer or what it says; write its letter");
-                Err(fault(key.place, &what))
+                let message =
+                    format!("`{quoted}` can be the place of the right answer or what it says; write its letter");
+                Err(fault(key.place, &message))
             }
             (_, &[at], _) => Ok(at),
             (_, [_, _, ..], _) => Err(fault(key.place, "it has several right answers; ask about one of them")),
             (_, [], None) => {
-                let what =
-                    format!("`{said}` is none of its {n} answers; write the letter of the right one, such as `B`");
-                Err(fault(key.place, &what))
+                let message =
+                    format!("`{quoted}` is none of its {n} answers; write the letter of the right one, such as `B`");
+                Err(fault(key.place, &message))
             }
         }
     }
@@ -104,8 +105,8 @@ impl Naming {
 
 const NO_KEY: &str = "nothing says which answer is right; write its letter, such as `B`, into a column `correct`";
 
-fn fault(place: Place, what: &str) -> Fault {
-    Fault { place, what: what.to_owned() }
+fn fault(place: Place, message: &str) -> Fault {
+    Fault { place, what: message.to_owned() }
 }
 
 fn options(row: &[Field]) -> Vec<&Field> {
@@ -149,11 +150,11 @@ mod tests {
         };
         let rows: Vec<Vec<Field>> = rows.iter().map(row).collect();
         let naming = Naming::of(rows.iter());
-        let said = rows.into_iter().map(|row| match naming.settle(row) {
+        let settled = rows.into_iter().map(|row| match naming.settle(row) {
             Err(fault) => fault.what,
             Ok(fields) => fields.into_iter().map(|field| field.text).collect::<Vec<_>>().join(", not "),
         });
-        assert_eq!(said.collect::<Vec<_>>().join("; "), expect);
+        assert_eq!(settled.collect::<Vec<_>>().join("; "), expect);
     }
 
     #[test]

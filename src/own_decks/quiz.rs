@@ -31,7 +31,7 @@ pub fn read(text: &str) -> Option<Read> {
         }
         let place = Place { line, column: 1 };
         let card = cards.last().map_or(&[][..], Vec::as_slice);
-        let (column, said) = form.line(text, card);
+        let (column, content) = form.line(text, card);
         let is_new = match column {
             Some((name, _)) => name == "question" || card.is_empty(),
             // Aiken has no word before a question: it follows an answer, or a blank line.
@@ -44,8 +44,8 @@ pub fn read(text: &str) -> Option<Read> {
         let Some(card) = cards.last_mut() else { continue };
         let name = column.or(card.is_empty().then_some(("question", 0)));
         match (name, card.last_mut()) {
-            (Some((name, n)), _) => card.push(Field { name, n, text: literal(said.to_owned(), false), place }),
-            (None, Some(field)) => field.text.extend(["\n", &literal(said.to_owned(), false)]),
+            (Some((name, n)), _) => card.push(Field { name, n, text: literal(content.to_owned(), false), place }),
+            (None, Some(field)) => field.text.extend(["\n", &literal(content.to_owned(), false)]),
             (None, None) => {}
         }
     }
@@ -53,8 +53,8 @@ pub fn read(text: &str) -> Option<Read> {
     let row = |card: Vec<Field>| {
         let place = card.first().map_or_else(Place::default, |field| field.place);
         let is_open = !has(&card, "answer") && has(&card, OPTION);
-        let what = "it does not say which answer is right; add a line such as `ANSWER: B`".to_owned();
-        (place, if is_open { Err(Fault { place, what }) } else { Ok(card) })
+        let message = "it does not say which answer is right; add a line such as `ANSWER: B`".to_owned();
+        (place, if is_open { Err(Fault { place, what: message }) } else { Ok(card) })
     };
     finish(cards.into_iter().map(alone).map(row).collect(), '\t', &mut read);
     Some(read)
@@ -130,9 +130,9 @@ mod tests {
 
     fn check(text: &str, expect: Expect) {
         let read = read(text).expect("these are questions");
-        let mut said = csv::write(&read.cards);
-        read.faults.iter().for_each(|fault| said += &format!("{fault}\n"));
-        expect.assert_eq(&said);
+        let mut report = csv::write(&read.cards);
+        read.faults.iter().for_each(|fault| report += &format!("{fault}\n"));
+        expect.assert_eq(&report);
     }
 
     #[test]

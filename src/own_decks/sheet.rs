@@ -103,11 +103,11 @@ impl Table<'_> {
     fn read(self, read: &mut Read) {
         let is_ours = self.columns.starts_with(&[Some(("id", 0)), Some(("question", 0))]);
         let words = Words { is_html: self.head.is_html, ..Words::default() };
-        let said = |cell| {
+        let cell_text = |cell| {
             let cell = unguarded(cell);
             literal(if self.head.is_anki { words.of(&cell) } else { cell }, is_ours)
         };
-        cards(&mut without_ruler(self.rows), &self.columns, self.separator, &said, read);
+        cards(&mut without_ruler(self.rows), &self.columns, self.separator, &cell_text, read);
         read.notes.extend(self.left_out.into_iter().chain(words.note()));
     }
 }
@@ -124,7 +124,7 @@ pub fn cards(
     rows: &mut dyn Iterator<Item = Result<Row, Fault>>,
     columns: &[Column],
     separator: char,
-    said: Said,
+    cell_text: Said,
     read: &mut Read,
 ) {
     let mut beside = None;
@@ -138,7 +138,7 @@ pub fn cards(
                 .find(|text| !text.is_empty())
                 .map(shortened);
         }
-        csv::fields(row, columns, separator, said)
+        csv::fields(row, columns, separator, cell_text)
     });
     finish(fields.collect(), separator, read);
     read.notes.extend(beside.map(|text| format!("Cells beside the named columns were left out, such as “{text}”.")));
@@ -185,10 +185,10 @@ mod tests {
 
     fn check(text: &str, expect: Expect) {
         let read = read(text);
-        let mut said = csv::write(&read.cards);
-        read.faults.iter().for_each(|fault| said += &format!("{fault}\n"));
-        read.notes.iter().for_each(|note| said += &format!("{note}\n"));
-        expect.assert_eq(&said);
+        let mut report = csv::write(&read.cards);
+        read.faults.iter().for_each(|fault| report += &format!("{fault}\n"));
+        read.notes.iter().for_each(|note| report += &format!("{note}\n"));
+        expect.assert_eq(&report);
     }
 
     #[test]
@@ -223,7 +223,7 @@ mod tests {
         match super::read(text, Reading::default()) {
             Err(Unread::Fault(why)) => why.to_owned(),
             Err(Unread::Doubt(doubt)) => {
-                doubt.answers.iter().map(|(said, _)| format!("{said}?")).collect::<Vec<_>>().join(" ")
+                doubt.answers.iter().map(|(label, _)| format!("{label}?")).collect::<Vec<_>>().join(" ")
             }
             Ok(read) => {
                 let text = |text: &str| plain(&inline::parse(text)).replace('\n', "/");

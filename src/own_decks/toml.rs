@@ -42,8 +42,8 @@ pub fn read(text: &str) -> Read {
         parts(text).for_each(|part| part.parse(&mut read));
     }
     if read.cards.is_empty() && read.n_faults == 0 {
-        let what = "there is no card in it; each begins with a line `[[cards]]`".to_owned();
-        read.note(Fault { place: Place { line: 1, column: 1 }, what });
+        let message = "there is no card in it; each begins with a line `[[cards]]`".to_owned();
+        read.note(Fault { place: Place { line: 1, column: 1 }, what: message });
     }
     read
 }
@@ -113,8 +113,8 @@ impl Part<'_> {
                     shortened(other)
                 )),
             };
-            if let Err(what) = result {
-                read.note(Fault { place, what });
+            if let Err(message) = result {
+                read.note(Fault { place, what: message });
             }
         }
     }
@@ -152,8 +152,8 @@ impl Part<'_> {
             "evidence" => self.nested(&OF_EVIDENCE, 0, value, fields),
             "syllabus" => Ok(()),
             "predict" => {
-                let what = "a prediction needs tests that run it; ask it as a choice instead".to_owned();
-                Err(Fault { place: self.place(key.span()), what })
+                let message = "a prediction needs tests that run it; ask it as a choice instead".to_owned();
+                Err(Fault { place: self.place(key.span()), what: message })
             }
             other => Err(self.unknown(key, other, "id, prompt, answer, why, distractors, order, numeric, evidence")),
         }
@@ -186,8 +186,8 @@ impl Part<'_> {
     }
 
     fn unknown(&self, key: &Spanned<Name>, name: &str, known: &str) -> Fault {
-        let what = format!("there is no `{}` here; it knows {known}", shortened(name));
-        Fault { place: self.place(key.span()), what }
+        let message = format!("there is no `{}` here; it knows {known}", shortened(name));
+        Fault { place: self.place(key.span()), what: message }
     }
 
     fn text_of(&self, value: &Spanned<DeValue>) -> Result<String, Fault> {
@@ -217,8 +217,8 @@ impl Part<'_> {
         }
     }
 
-    fn expected(&self, value: &Spanned<DeValue>, what: &str, example: &str) -> Fault {
-        Fault { place: self.place(value.span()), what: format!("expected {what} here, such as `{example}`") }
+    fn expected(&self, value: &Spanned<DeValue>, kind: &str, example: &str) -> Fault {
+        Fault { place: self.place(value.span()), what: format!("expected {kind} here, such as `{example}`") }
     }
 
     /// Where a span of the part begins in the file.
@@ -265,7 +265,7 @@ fn one_line(message: &str) -> String {
 
 /// What helps with a message of the parser.
 fn fix(message: &str) -> &'static str {
-    let is_about = |what: &str| message.contains(what);
+    let is_about = |phrase: &str| message.contains(phrase);
     match () {
         () if is_about("duplicate") => "take one of the two away",
         () if is_about("string") || is_about("quot") => {
@@ -344,9 +344,9 @@ mod tests {
 
     fn check(text: &str, expect: Expect) {
         let read = read(text);
-        let mut said = format!("{:?} {:?}\n{}", read.title, read.id, csv::write(&read.cards));
-        read.faults.iter().for_each(|fault| said += &format!("{fault}\n"));
-        expect.assert_eq(&said);
+        let mut report = format!("{:?} {:?}\n{}", read.title, read.id, csv::write(&read.cards));
+        read.faults.iter().for_each(|fault| report += &format!("{fault}\n"));
+        expect.assert_eq(&report);
     }
 
     #[test]

@@ -50,7 +50,7 @@ struct Table {
     /// Where the first sound rows are.
     first: Vec<usize>,
     /// Those of its columns that can be a question or an answer.
-    told: Vec<usize>,
+    filled: Vec<usize>,
     /// What stands above it.
     above: Option<String>,
 }
@@ -73,20 +73,20 @@ impl Table {
         let sound: Vec<&Row> = first.iter().filter_map(|at| rows[*at].as_ref().ok()).collect();
         let n = sound.iter().map(|row| row.len()).min().unwrap_or_default();
         let says = |at: &usize| sound.iter().any(|row| !row[*at].0.trim().is_empty());
-        let told: Vec<usize> = (0..n).filter(|at| !head.others.contains(at)).filter(says).collect();
+        let filled: Vec<usize> = (0..n).filter(|at| !head.others.contains(at)).filter(says).collect();
         let has_gaps = sound.first().is_some_and(|row| is_gap(row));
         let above =
             title.map(|title| format!("“{}” stands above the cards, and was left out.", shortened(title.trim())));
-        (told.len() > 1 || has_gaps && told.len() == 1).then_some(Table { separator, rows, first, told, above })
+        (filled.len() > 1 || has_gaps && filled.len() == 1).then_some(Table { separator, rows, first, filled, above })
     }
 
     fn read(self, head: &Head, reading: Reading) -> Result<Read, Unread> {
-        let Table { separator, rows, first, told, above } = self;
+        let Table { separator, rows, first, filled, above } = self;
         let sound: Vec<&Row> = first.iter().filter_map(|at| rows[*at].as_ref().ok()).collect();
         let is_name = |at: &usize| sound[0][*at].0.len() <= NAME_MAX && !sound[0][*at].0.contains('?');
-        let is_sure = head.is_anki || told.len() == 2 && (sound.len() == 1 || !told.iter().all(is_name));
+        let is_sure = head.is_anki || filled.len() == 2 && (sound.len() == 1 || !filled.iter().all(is_name));
         let Some(part) = reading.part.or(is_sure.then_some(0)) else {
-            return Err(Unread::Doubt(which(&sound, &told, reading)));
+            return Err(Unread::Doubt(which(&sound, &filled, reading)));
         };
         let (start, pair) = (first[(part / N_ABOVE).min(first.len() - 1)], part % N_ABOVE);
         // A comma too many is a fault of its row. Behind a tab or a bar stand tags and pages.
@@ -95,9 +95,9 @@ impl Table {
             _ => rows.iter().flatten().map(Vec::len).max(),
         };
         let mut columns = vec![None; n_columns.unwrap_or_default()];
-        let question = told[pair.min(told.len().saturating_sub(2))];
+        let question = filled[pair.min(filled.len().saturating_sub(2))];
         columns[question] = Some(("question", 0));
-        if let Some(answer) = told.get((pair + 1).min(told.len() - 1)).filter(|answer| **answer != question) {
+        if let Some(answer) = filled.get((pair + 1).min(filled.len() - 1)).filter(|answer| **answer != question) {
             columns[*answer] = Some(("answer", 0));
         }
         let is_beside = |(at, (text, _)): &(usize, &(String, Place))| {
@@ -109,11 +109,11 @@ impl Table {
 
         let mut read = Read { notes: above.into_iter().chain(beside).collect(), ..Read::default() };
         let words = Words { is_html: head.is_html, ..Words::default() };
-        let said = |cell| {
+        let cell_text = |cell| {
             let cell = unguarded(cell);
             literal(if head.is_anki { words.of(&cell) } else { cell }, false)
         };
-        cards(&mut rows.into_iter().skip(start), &columns, separator, &said, &mut read);
+        cards(&mut rows.into_iter().skip(start), &columns, separator, &cell_text, &mut read);
         read.notes.extend(words.note());
         Ok(read)
     }
@@ -160,10 +160,10 @@ fn of_notes(text: &str) -> Option<String> {
 }
 
 /// Asks which cells are the first card: of the first line or the second, and of which columns.
-fn which(first: &[&Row], told: &[usize], reading: Reading) -> Doubt {
+fn which(first: &[&Row], filled: &[usize], reading: Reading) -> Doubt {
     let mut answers = Vec::new();
     for (line, row) in first.iter().take(2).enumerate() {
-        for (pair, at) in told.windows(2).take(3).enumerate() {
+        for (pair, at) in filled.windows(2).take(3).enumerate() {
             let [question, answer] = [at[0], at[1]].map(|at| shortened(row[at].0.trim()));
             let reading = Reading { part: Some(line * N_ABOVE + pair), ..reading };
             answers.push((format!("{question} → {answer}"), reading));

@@ -137,14 +137,14 @@ fn class_view(class: &Class) -> Html {
 /// A common mistake: who made it, what is right, and the run that shows it.
 fn mistake_view(mistake: &Mistake, n: usize) -> Html {
     let answer = &mistake.answer;
-    let said = match (answer.belief.is_empty(), answer.given.is_empty()) {
+    let heading = match (answer.belief.is_empty(), answer.given.is_empty()) {
         (false, _) => format!("{} of {n} think: “{}”", mistake.n, answer.belief),
         (true, false) => format!("{} of {n} answered: “{}”", mistake.n, answer.given),
         (true, true) => format!("{} of {n} had no answer", mistake.n),
     };
     html! {
         <li>
-            <strong>{ said }</strong>
+            <strong>{ heading }</strong>
             <p>{ format!("{} Right: {}", answer.question, answer.right) }</p>
             { run_link(answer.run.as_ref(), "Show it in the lab") }
         </li>

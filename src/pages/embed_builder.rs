@@ -69,23 +69,23 @@ pub fn EmbedBuilder() -> Html {
     let waiting = use_lessons(embedding.lab().map_or(content::LABS[0].id, |lab| lab.id));
     let parts = if embedding.lab().is_none() { vec![Pack::Lists] } else { Vec::new() };
     let _ = use_loading(parts);
-    let said = use_state(String::new);
+    let copy_status = use_state(String::new);
     let newest = use_linked(&embedding);
     let change: Change = {
-        let (site, said) = (site.clone(), said.setter());
+        let (site, copy_status) = (site.clone(), copy_status.setter());
         Rc::new(move |change: &dyn Fn(&mut Embedding)| {
             change(&mut newest.borrow_mut());
             let query = newest.borrow().to_query();
-            said.set(String::new());
+            copy_status.set(String::new());
             site.write_query.emit(query);
         })
     };
     let copy = {
-        let said = said.setter();
+        let copy_status = copy_status.setter();
         move |name: &'static str, text: String| {
-            let said = said.clone();
+            let copy_status = copy_status.clone();
             spawn_local(async move {
-                said.set(match browser::copy(&text).await {
+                copy_status.set(match browser::copy(&text).await {
                     Ok(()) => format!("{name}: copied"),
                     Err(()) => "The browser did not allow copying. Select the text and copy it.".to_owned(),
                 });
@@ -109,7 +109,7 @@ pub fn EmbedBuilder() -> Html {
                         } else {
                             { copying(&embedding, &change, &browser::absolute(&site.href(&Route::Home, "")), copy) }
                         }
-                        <p class="message" role="status">{ &*said }</p>
+                        <p class="message" role="status">{ &*copy_status }</p>
                     </section>
                     <section class="preview" aria-label="Preview">
                         { preview(&embedding, &site) }
@@ -118,8 +118,8 @@ pub fn EmbedBuilder() -> Html {
             }) }
             <section class="prose">
                 <h2>{ "What you can choose" }</h2>
-                <ul>{ for CHOICES.iter().map(|(name, what)| html! {
-                    <li key={*name}><strong>{ *name }</strong>{ ": " }{ *what }</li>
+                <ul>{ for CHOICES.iter().map(|(name, meaning)| html! {
+                    <li key={*name}><strong>{ *name }</strong>{ ": " }{ *meaning }</li>
                 }) }</ul>
                 <p>
                     { "How each program takes it: " }

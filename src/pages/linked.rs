@@ -14,12 +14,12 @@ pub type Linked<T> = Rc<RefCell<T>>;
 /// The settings that the link says, until somebody changes them. A page that is drawn again for another reason, while
 /// the link has yet to follow, leaves them as they are.
 #[hook]
-pub fn use_linked<T: Clone + PartialEq + 'static>(said: &T) -> Linked<T> {
-    let newest = use_mut_ref(|| said.clone());
-    let drawn = use_mut_ref(|| said.clone());
-    if *drawn.borrow() != *said {
-        drawn.replace(said.clone());
-        newest.replace(said.clone());
+pub fn use_linked<T: Clone + PartialEq + 'static>(from_link: &T) -> Linked<T> {
+    let newest = use_mut_ref(|| from_link.clone());
+    let drawn = use_mut_ref(|| from_link.clone());
+    if *drawn.borrow() != *from_link {
+        drawn.replace(from_link.clone());
+        newest.replace(from_link.clone());
     }
     newest
 }

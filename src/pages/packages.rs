@@ -97,8 +97,8 @@ pub fn one_file(root: &str) -> Html {
 
 fn row(root: &str, topic: &Topic) -> Html {
     let cell = |(word, name): &(&'static str, &'static str)| {
-        let said = format!(" of {}, {name}", topic.title);
-        let link = file(root, word, &format!("-{}", topic.id), ["Package", &said], "");
+        let hidden_name = format!(" of {}, {name}", topic.title);
+        let link = file(root, word, &format!("-{}", topic.id), ["Package", &hidden_name], "");
         html! { <td key={*word}>{ link }</td> }
     };
     html! {
@@ -110,11 +110,11 @@ fn row(root: &str, topic: &Topic) -> Html {
 }
 
 /// A link to a package: what is shown of its name, and what only a screen reader says because a table shows it.
-fn file(root: &str, word: &str, ending: &str, [shown, said]: [&str; 2], class: &'static str) -> Html {
+fn file(root: &str, word: &str, ending: &str, [shown, hidden_name]: [&str; 2], class: &'static str) -> Html {
     let name = format!("faultline-{word}{ending}.zip");
     html! {
         <a key={name.clone()} href={format!("{root}packages/{name}")} download={name} {class}>
-            { shown }<span class="hidden-name">{ said }</span>
+            { shown }<span class="hidden-name">{ hidden_name }</span>
         </a>
     }
 }

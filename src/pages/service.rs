@@ -189,12 +189,12 @@ fn picture(service: &Service) -> Html {
             </g>
         }
     };
-    let said = format!("{} servers are {busy} % busy", service.servers);
+    let description = format!("{} servers are {busy} % busy", service.servers);
     let mood = if service.holds() { Mood::Good } else { Mood::Bad };
     html! {
         <div class="servers">
             <p class="percent"><strong class={(!service.holds()).then_some("bad")}>{ format!("{busy} %") }</strong>{ " busy" }</p>
-            <svg viewBox="-2 -2 640 76" role="img" aria-label={said}>
+            <svg viewBox="-2 -2 640 76" role="img" aria-label={description}>
                 { for (0..all).map(cup) }
                 { person(0, [596, 36], "0.8", mood) }
             </svg>
@@ -445,8 +445,8 @@ mod tests {
     fn times_have_two_or_three_digits() {
         let table =
             [(900, "1 ms"), (186_800, "190 ms"), (1_000_000, "1 s"), (1_234_000, "1.3 s"), (47_000_000, "47 s")];
-        for (us, said) in table {
-            assert_eq!(Said(Tick(us)).to_string(), said);
+        for (us, expected) in table {
+            assert_eq!(Said(Tick(us)).to_string(), expected);
         }
     }
 

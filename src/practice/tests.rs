@@ -139,8 +139,8 @@ fn each_template_has_an_answer_under_a_thousand_seeds_and_accepts_what_it_shows(
             let asked =
                 Asked::of(card, seed).unwrap_or_else(|| panic!("`{}` has no answer under seed {seed}", card.id));
             let shown = asked.shown();
-            let said = asked.check(&shown).unwrap_or_else(|why| panic!("`{}`, {shown}: {why}", card.id));
-            assert_eq!(said.1, Verdict::Right, "`{}` shows {shown} for {:?}", card.id, asked.answer);
+            let checked = asked.check(&shown).unwrap_or_else(|why| panic!("`{}`, {shown}: {why}", card.id));
+            assert_eq!(checked.1, Verdict::Right, "`{}` shows {shown} for {:?}", card.id, asked.answer);
             for text in [&card.prompt, &card.answer, &card.why] {
                 let text = plain(&asked.text(text));
                 assert!(!text.contains(['{', '}']), "`{}`: {text}", card.id);

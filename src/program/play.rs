@@ -120,9 +120,9 @@ mod tests {
         );
         let page = page_of("my.js", LADDER[0].starter.to_owned()).expect("a program");
         assert!(page.address.starts_with("write/?c=back-in-time&p=function"), "{}", page.address);
-        let said = |text: &str| page_of("it", text.to_owned()).err().expect("neither");
-        assert!(said("faultline-run 9").contains("use a newer Faultline"));
-        assert!(said("%PDF").starts_with("it is neither a run that"));
+        let error_of = |text: &str| page_of("it", text.to_owned()).err().expect("neither");
+        assert!(error_of("faultline-run 9").contains("use a newer Faultline"));
+        assert!(error_of("%PDF").starts_with("it is neither a run that"));
     }
 
     #[test]

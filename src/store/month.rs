@@ -215,8 +215,8 @@ fn what_cannot_be_read_is_set_aside_until_somebody_has_dealt_with_it() {
         b,2,godo,,,
     "#]]
     .assert_eq(&disk.shown());
-    let told = [(&PROGRESS, "b,2,godo,,,\n".to_owned())];
-    assert_eq!((&tab.kept.aside[..], *tab.kept.status), (&told[..], Status::Kept));
+    let set_aside = [(&PROGRESS, "b,2,godo,,,\n".to_owned())];
+    assert_eq!((&tab.kept.aside[..], *tab.kept.status), (&set_aside[..], Status::Kept));
     // A backup has it, and brings it to another browser.
     let file = tab.kept.to_file();
     assert!(file.ends_with("c,3,good,,,\nb,2,godo,,,\n"));
@@ -225,7 +225,7 @@ fn what_cannot_be_read_is_set_aside_until_somebody_has_dealt_with_it() {
     let mut there = Tab::open(&other);
     there.kept = there.kept.with(&there.view, &read, &damaged);
     assert_eq!(other.shown(), disk.shown());
-    assert_eq!(&there.kept.aside[..], &told[..]);
+    assert_eq!(&there.kept.aside[..], &set_aside[..]);
 }
 
 #[test]

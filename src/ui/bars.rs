@@ -39,14 +39,14 @@ pub fn bars(counts: &[[usize; 2]], today: Day, exam: Option<Day>) -> Html {
         row(date_name(today.plus(at as u32)), counts.iter().map(usize::to_string).collect())
     };
     let [due, new] = [0, 1].map(|kind| counts.iter().map(|counts| counts[kind]).sum::<usize>());
-    let said = format!(
+    let description = format!(
         "{due} cards due in the next {} days, {} of them today, and {new} new ones; at most {most} on a day",
         counts.len(),
         counts.first().map_or(0, |[due, _]| *due),
     );
     html! {
         <div class="calendar">
-            <svg viewBox={format!("0 0 {WIDTH} {}", bottom + 20)} role="img" aria-label={said}>
+            <svg viewBox={format!("0 0 {WIDTH} {}", bottom + 20)} role="img" aria-label={description}>
                 <g aria-hidden="true">
                     <text x="0" y={(TOP + 8).to_string()}>{ most }</text>
                     <text x="0" y={bottom.to_string()}>{ "0" }</text>

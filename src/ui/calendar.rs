@@ -29,7 +29,7 @@ pub fn days_of_weeks(n_weeks: usize, today: Day) -> usize {
 }
 
 /// The calendar of days up to today, the oldest first: [`days_of_weeks`] of them.
-pub fn calendar(what: &'static str, counts: &[usize], today: Day) -> Html {
+pub fn calendar(title: &'static str, counts: &[usize], today: Day) -> Html {
     let day = |at: usize| Day(today.0 - (counts.len() - 1 - at) as i64);
     let (width, height) = (LEFT + counts.len().div_ceil(7) * STEP, TOP + 7 * STEP);
     let level = |(at, path): (usize, String)| {
@@ -49,7 +49,7 @@ pub fn calendar(what: &'static str, counts: &[usize], today: Day) -> Html {
     let columns = head(&["Week of", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"]);
     html! {
         <div class="calendar">
-            <svg viewBox={format!("0 0 {width} {height}")} role="img" aria-label={said(what, counts, day)}>
+            <svg viewBox={format!("0 0 {width} {height}")} role="img" aria-label={said(title, counts, day)}>
                 <g aria-hidden="true">
                     <g>{ for (0..counts.len()).step_by(7).filter_map(month) }</g>
                     <g>{ for [(0, "Mon"), (2, "Wed"), (4, "Fri")].into_iter().map(weekday) }</g>
@@ -58,7 +58,7 @@ pub fn calendar(what: &'static str, counts: &[usize], today: Day) -> Html {
             </svg>
             <details>
                 <summary>{ "Show as a table" }</summary>
-                { table(what, &columns, counts.chunks(7).enumerate().map(week).collect()) }
+                { table(title, &columns, counts.chunks(7).enumerate().map(week).collect()) }
             </details>
         </div>
     }
@@ -77,16 +77,16 @@ fn squares(counts: &[usize]) -> [String; 5] {
     paths
 }
 
-fn said(what: &str, counts: &[usize], day: impl Fn(usize) -> Day) -> String {
+fn said(title: &str, counts: &[usize], day: impl Fn(usize) -> Day) -> String {
     let total: usize = counts.iter().sum();
     let n_days = counts.iter().filter(|count| **count > 0).count();
     let since = date_name(day(0));
     let most = counts.iter().copied().max().unwrap_or_default();
     match counts.iter().rposition(|count| *count == most).filter(|_| most > 0) {
-        None => format!("{what} since {since}: none"),
+        None => format!("{title} since {since}: none"),
         Some(at) => {
             let best = date_name(day(at));
-            format!("{what} since {since}: {total} on {n_days} of {} days, most on {best} ({most})", counts.len())
+            format!("{title} since {since}: {total} on {n_days} of {} days, most on {best} ({most})", counts.len())
         }
     }
 }
@@ -115,7 +115,7 @@ mod tests {
     fn a_calendar_is_said_with_its_busiest_day() {
         let day = |at: usize| Day(TODAY.0 - 7 + at as i64);
         assert_eq!(said("Reviews", &[0; 8], day), "Reviews since 14 Nov: none");
-        let said = said("Reviews", &[0, 3, 0, 9, 0, 0, 9, 1], day);
-        assert_eq!(said, "Reviews since 14 Nov: 22 on 4 of 8 days, most on 20 Nov (9)");
+        let description = said("Reviews", &[0, 3, 0, 9, 0, 0, 9, 1], day);
+        assert_eq!(description, "Reviews since 14 Nov: 22 on 4 of 8 days, most on 20 Nov (9)");
     }
 }

@@ -186,7 +186,7 @@ fn legend(vm: &CellMapVm, below: &MapCaption) -> Html {
     let y = vm.height + 28;
     let sample = Place { x: 0, y: y + 12, width: 20, height: 20 };
     let letter = sample.middle("A".to_owned());
-    let said = if has_letters { &below.from_a } else { &below.moved };
+    let caption = if has_letters { &below.from_a } else { &below.moved };
     html! {
         <g class="legend">
             <text class="total" x="0" y={y.to_string()}>{ &below.total }</text>
@@ -196,7 +196,7 @@ fn legend(vm: &CellMapVm, below: &MapCaption) -> Html {
                 if has_letters {
                     <g class="numbers"><text x={letter.x.to_string()} y={letter.y.to_string()}>{ letter.text }</text></g>
                 }
-                <text x="28" y={(y + 27).to_string()}>{ said }</text>
+                <text x="28" y={(y + 27).to_string()}>{ caption }</text>
             }
         </g>
     }

@@ -180,11 +180,11 @@ pub fn summary(film: &Film, at: Tick) -> Html {
 fn drawing(cluster: &Cluster, layout: &Layout, at: Tick, desk: &Desk, marks: Html) -> Html {
     let Size { width, height } = layout.size;
     let state = ClusterState::on(cluster.film, at);
-    let said = named(&words::summary(cluster.film, &state, at));
+    let summary = named(&words::summary(cluster.film, &state, at));
     let old = outdated(cluster.film.recording(), cluster.holdings, at);
     html! {
         <svg class={classes!("cluster-picture", desk.cut().is_some().then_some("cutting"))} role="img"
-            aria-label={format!("{}. {said}", cluster.label)} viewBox={format!("0 0 {width} {height}")}>
+            aria-label={format!("{}. {summary}", cluster.label)} viewBox={format!("0 0 {width} {height}")}>
             { for layout.frames.iter().enumerate().map(site) }
             { links(cluster.film, layout, &state, desk) }
             { for layout.places.iter().map(|place| card(place, cluster, &old, &state, at, desk)) }

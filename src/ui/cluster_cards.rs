@@ -248,7 +248,7 @@ fn client_card(place: &Place, client: u8, cluster: &Cluster, state: &ClusterStat
     let operation = newest.and_then(|op| cluster.film.recording().operations().get(op.0 as usize));
     let is_answered = operation.is_some_and(|operation| operation.returned.is_some_and(|returned| returned <= at));
     let lost = lost_write(client, cluster, state, at);
-    let said = match (&lost, operation) {
+    let utterance = match (&lost, operation) {
         (Some(lost), _) => format!("{lost} is gone"),
         (None, Some(operation)) => speech(operation, is_answered),
         (None, None) => String::new(),
@@ -269,7 +269,7 @@ fn client_card(place: &Place, client: u8, cluster: &Cluster, state: &ClusterStat
     let title = if whole.is_empty() { name } else { whole };
     let look = classes!("person", mood.class(), (client % 2 == 1).then_some("ben"));
     if place.is_person() {
-        let (bubble, tail) = bubble(&said);
+        let (bubble, tail) = bubble(&utterance);
         return html! {
             <>
                 <title>{ title }</title>
@@ -279,7 +279,7 @@ fn client_card(place: &Place, client: u8, cluster: &Cluster, state: &ClusterStat
                 <circle class="port" cx={place.port.to_string()} r="4" />
                 <g class={if mood == Mood::Bad { "bubble wrong" } else { "bubble" }}>
                     <path d={bubble} /><path d={tail} />
-                    { text_at("said", 0, -53, said) }
+                    { text_at("said", 0, -53, utterance) }
                 </g>
             </>
         };
@@ -293,8 +293,8 @@ fn client_card(place: &Place, client: u8, cluster: &Cluster, state: &ClusterStat
             <title>{ title }</title>
             { frame(if mood == Mood::Bad { "card client wrong" } else { "card client" }, place, 6) }
             <g class={look} {transform}>{ if x > 0 { face(client, mood) } else { Html::default() } }</g>
-            { name_line(Endpoint::Client(client), x, if said.is_empty() { 5 } else { -3 }, "") }
-            { text_at("said", x, 13, briefly(&said, n_letters(&middle))) }
+            { name_line(Endpoint::Client(client), x, if utterance.is_empty() { 5 } else { -3 }, "") }
+            { text_at("said", x, 13, briefly(&utterance, n_letters(&middle))) }
         </>
     }
 }
@@ -321,11 +321,11 @@ fn lost_write(client: u8, cluster: &Cluster, state: &ClusterState, at: Tick) -> 
 }
 
 /// The outline around what is said, and what points at who says it.
-fn bubble(said: &str) -> (String, String) {
-    if said.is_empty() {
+fn bubble(utterance: &str) -> (String, String) {
+    if utterance.is_empty() {
         return Default::default();
     }
-    let half = (said.chars().count() as i32 * 15 / 4 + 10).min(70);
+    let half = (utterance.chars().count() as i32 * 15 / 4 + 10).min(70);
     (format!("M{} -72h{}v28h-{}z", -half, 2 * half, 2 * half), "M-7 -44.6L0 -35L7 -44.6".to_owned())
 }
 
@@ -354,14 +354,15 @@ pub fn speech(operation: &Operation, is_answered: bool) -> String {
 }
 
 /// What a client says in at most so many characters: without the key, then without the verb. The value counts most.
-pub fn briefly(said: &str, n_max: usize) -> String {
-    let (verb, rest) = said.split_once(' ').unwrap_or(("", said));
+pub fn briefly(utterance: &str, n_max: usize) -> String {
+    let (verb, rest) = utterance.split_once(' ').unwrap_or(("", utterance));
     let value = rest.split_once('=').map_or(rest, |(_, value)| value);
-    let shorter = match said.strip_prefix("What is ") {
+    let shorter = match utterance.strip_prefix("What is ") {
         Some(question) => [question.to_owned(), question.to_owned()],
         None => [format!("{verb} {value}"), value.to_owned()],
     };
-    let fitting = std::iter::once(said.to_owned()).chain(shorter.clone()).find(|text| text.chars().count() <= n_max);
+    let fitting =
+        std::iter::once(utterance.to_owned()).chain(shorter.clone()).find(|text| text.chars().count() <= n_max);
     fitting.unwrap_or_else(|| shorten(&shorter[1], n_max))
 }
 
@@ -386,7 +387,7 @@ mod tests {
 
     #[test]
     fn a_narrow_card_keeps_the_value() {
-        let check = |said, n_max, expected| assert_eq!(briefly(said, n_max), expected);
+        let check = |utterance, n_max, expected| assert_eq!(briefly(utterance, n_max), expected);
         check("Saved x=1", 11, "Saved x=1");
         check("Saved title=sea", 11, "Saved sea");
         check("Got sea and sun", 11, "sea and sun");

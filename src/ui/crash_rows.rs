@@ -9,14 +9,14 @@ use super::panel::changing;
 use super::words;
 
 /// A text in letters of that size.
-pub fn text(class: &'static str, [x, y]: [i32; 2], size: i32, said: impl Into<AttrValue>) -> Html {
+pub fn text(class: &'static str, [x, y]: [i32; 2], size: i32, content: impl Into<AttrValue>) -> Html {
     let [x, y, size] = [x, y, size].map(|n| n.to_string());
-    html! { <text {class} {x} {y} font-size={size}>{ said.into() }</text> }
+    html! { <text {class} {x} {y} font-size={size}>{ content.into() }</text> }
 }
 
 /// A text in letters as large as the style sheet says.
-pub fn label(class: &'static str, [x, y]: [i32; 2], said: impl Into<AttrValue>) -> Html {
-    html! { <text {class} x={x.to_string()} y={y.to_string()}>{ said.into() }</text> }
+pub fn label(class: &'static str, [x, y]: [i32; 2], content: impl Into<AttrValue>) -> Html {
+    html! { <text {class} x={x.to_string()} y={y.to_string()}>{ content.into() }</text> }
 }
 
 /// Squares of a size by their upper left corners, as one path.
@@ -78,9 +78,9 @@ pub struct Rows {
     pub on_choose: Callback<usize>,
 }
 
-/// The row of that number, which can be pressed if somebody listens. `said` is its line, and `reach` the place and the
-/// size of what can be pressed.
-pub fn pressable(at: usize, rows: Option<&Rows>, said: String, reach: [[i32; 2]; 2], parts: Html) -> Html {
+/// The row of that number, which can be pressed if somebody listens. `title_text` is its line, and `reach` the
+/// place and the size of what can be pressed.
+pub fn pressable(at: usize, rows: Option<&Rows>, title_text: String, reach: [[i32; 2]; 2], parts: Html) -> Html {
     let chosen = rows.map(|rows| (rows.chosen == Some(at)).to_string());
     let choose = |rows: &Rows| {
         let on_choose = rows.on_choose.clone();
@@ -99,7 +99,7 @@ pub fn pressable(at: usize, rows: Option<&Rows>, said: String, reach: [[i32; 2];
     html! {
         <g key={at} class={format!("crash-row row{at}")} role={rows.map(|_| "button")} tabindex={rows.map(|_| "0")}
             aria-pressed={chosen} {onclick} {onkeydown}>
-            { rows.map(|_| html! { <title>{ said }</title> }).unwrap_or_default() }
+            { rows.map(|_| html! { <title>{ title_text }</title> }).unwrap_or_default() }
             <rect class="reach" {x} {y} {width} {height} rx="6" />
             { parts }
         </g>

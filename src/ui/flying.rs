@@ -284,9 +284,9 @@ impl Layer {
             }
             *is_drawn = !data.is_empty();
         }
-        let mut said = self.marks.texts.iter();
+        let mut new_texts = self.marks.texts.iter();
         for (shown, element) in self.shown.iter_mut().zip(texts) {
-            write(element, shown, said.next());
+            write(element, shown, new_texts.next());
         }
     }
 }

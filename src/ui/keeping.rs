@@ -25,7 +25,7 @@ pub fn keeping(handle: &ProgressHandle) -> Html {
 }
 
 fn kept(handle: &ProgressHandle) -> Html {
-    let (title, what) = match &*handle.status {
+    let (title, explanation) = match &*handle.status {
         Status::Unread | Status::Kept => return nothing(),
         // A host that wants nothing kept knows it, and a course system keeps the score itself.
         Status::OnlyThisPage(StorageError::Blocked) if embed::keeps_nothing() => return nothing(),
@@ -44,7 +44,7 @@ fn kept(handle: &ProgressHandle) -> Html {
              version. Until then, new answers are saved beside the others.",
         ),
     };
-    notice(title, html! { <><p>{ what }</p><p class="actions">{ save(handle) }</p></> })
+    notice(title, html! { <><p>{ explanation }</p><p class="actions">{ save(handle) }</p></> })
 }
 
 /// Saves all answers as a file.
@@ -55,15 +55,15 @@ fn save(handle: &ProgressHandle) -> Html {
 
 fn reminder(handle: &ProgressHandle) -> Html {
     let later = handle.clone();
-    let what = "You have studied for a week, and this browser may delete its data without asking. Save your answers as \
-                a file.";
+    let explanation = "You have studied for a week, and this browser may delete its data without asking. Save your \
+                       answers as a file.";
     let buttons = html! {
         <p class="actions">
             { save(handle) }
             { button("Remind me in a week", Callback::from(move |_| later.put_backup_off())) }
         </p>
     };
-    notice("Back up your answers", html! { <><p>{ what }</p>{ buttons }</> })
+    notice("Back up your answers", html! { <><p>{ explanation }</p>{ buttons }</> })
 }
 
 /// Lines that could not be read, to look at, save and discard.

@@ -52,7 +52,7 @@ pub fn to_arrange(
     set: &UseStateSetter<Arranged>,
     on_check: &Callback<MouseEvent>,
 ) -> Html {
-    let said = arranged.moved_to.map(|place| {
+    let announcement = arranged.moved_to.map(|place| {
         let step = plain(&steps[arranged.order[place]]);
         format!("{step}: now {} of {}", place + 1, arranged.order.len())
     });
@@ -64,7 +64,7 @@ pub fn to_arrange(
     html! {
         <div>
             { movable(&texts, &on_move) }
-            <p class="hidden-name" role="status">{ said }</p>
+            <p class="hidden-name" role="status">{ announcement }</p>
             <p><button type="button" class="primary" onclick={on_check.clone()}>{ "Check" }</button></p>
         </div>
     }
@@ -188,7 +188,7 @@ pub fn arranged_result(steps: &[Vec<Inline>], order: &[usize]) -> Html {
         html! { <li key={place} {class}><span class="mark">{ mark }</span>{ definition(&steps[*step]) }</li> }
     };
     let n_right = order.iter().enumerate().filter(|(place, step)| place == *step).count();
-    let said = match n_right {
+    let verdict = match n_right {
         n if n == order.len() => "✓ Right: every step is in its place.".to_owned(),
         n => format!(
             "✗ Not quite: {n} of {} steps are in their places, and every step must be in its place.",
@@ -197,7 +197,7 @@ pub fn arranged_result(steps: &[Vec<Inline>], order: &[usize]) -> Html {
     };
     html! {
         <div role="status">
-            <p class={if n_right == order.len() { "checked right" } else { "checked wrong" }}>{ said }</p>
+            <p class={if n_right == order.len() { "checked right" } else { "checked wrong" }}>{ verdict }</p>
             <ol class="ordered">{ for order.iter().enumerate().map(step) }</ol>
             if n_right < order.len() {
                 <div class="answer">

@@ -89,13 +89,13 @@ fn said(recording: &dyn Recording, message: MessageId) -> String {
         Fate::Lost | Fate::Dropped => "but it is lost".to_owned(),
         Fate::Down => format!("but {to} is down"),
     };
-    let what = phrase(&recording.label(message));
-    let joint = match (but.is_empty(), what.ends_with('?')) {
+    let content = phrase(&recording.label(message));
+    let joint = match (but.is_empty(), content.ends_with('?')) {
         (true, _) => "",
         (false, true) => " – ",
         (false, false) => ", ",
     };
-    format!("{from} tells {to}: {what}{joint}{but}")
+    format!("{from} tells {to}: {content}{joint}{but}")
 }
 
 /// A message's label as one would say it.
@@ -105,11 +105,11 @@ fn phrase(label: &str) -> String {
     match PHRASES.iter().find(|(known, _)| *known == word) {
         Some((_, phrase)) => phrase.replace('*', &rest).replace('#', rest.split(' ').next().unwrap_or_default()),
         None => {
-            let mut what = named(label);
-            if let Some(first) = what.get_mut(..1) {
+            let mut worded = named(label);
+            if let Some(first) = worded.get_mut(..1) {
                 first.make_ascii_lowercase();
             }
-            what
+            worded
         }
     }
 }
@@ -157,15 +157,15 @@ fn between(links: &Links) -> String {
 
 /// A text in which `r0` and `c0` have their names. What follows an equals sign is somebody's value, and stays.
 pub fn named(text: &str) -> String {
-    let mut said = String::with_capacity(text.len());
+    let mut with_names = String::with_capacity(text.len());
     for word in text.split_inclusive(|letter: char| !letter.is_ascii_alphanumeric()) {
         let bare = word.trim_end_matches(|letter: char| !letter.is_ascii_alphanumeric());
         match bare.parse::<Endpoint>() {
-            Ok(endpoint) if !said.ends_with('=') => said += &(called(endpoint) + &word[bare.len()..]),
-            _ => said += word,
+            Ok(endpoint) if !with_names.ends_with('=') => with_names += &(called(endpoint) + &word[bare.len()..]),
+            _ => with_names += word,
         }
     }
-    said
+    with_names
 }
 
 #[cfg(test)]
@@ -177,7 +177,7 @@ mod tests {
     fn a_message_is_told_with_what_becomes_of_it() {
         let film = small_run().film();
         let recording = film.recording();
-        let said: Vec<String> =
+        let sentences: Vec<String> =
             (1..recording.journeys().len()).map(|at| said(recording, MessageId(at as u32))).collect();
         expect_test::expect![[r#"
             A tells B: what is x?
@@ -186,7 +186,7 @@ mod tests {
             B tells C: gossip, but C is down
             C tells B: gossip
             A tells Ana: 7"#]]
-        .assert_eq(&said.join("\n"));
+        .assert_eq(&sentences.join("\n"));
     }
 
     #[test]
@@ -199,7 +199,7 @@ mod tests {
         check("Prepare balance 1.r0", "may I decide about balance?");
         check("Vote yes", "yes");
         let deeds = ByHand::new(3, 2, "1 partition r0 c0 | r1 r2 c1;2 slow r1 30;3 crash r2;4 heal").film();
-        let said: Vec<String> =
+        let sentences: Vec<String> =
             deeds.recording().events().iter().map(|event| plainly(deeds.recording(), event)).collect();
         let expected = [
             "The network is cut between A, Ana and B, C, Ben",
@@ -207,7 +207,7 @@ mod tests {
             "C crashes",
             "All cables are repaired",
         ];
-        assert_eq!(said, expected);
+        assert_eq!(sentences, expected);
     }
 
     #[test]

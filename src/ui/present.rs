@@ -50,8 +50,8 @@ pub fn shown(site: &Site) -> Option<String> {
 }
 
 /// Shows something else to the hall, or no longer anything.
-pub fn show(site: &Site, what: Option<&str>) {
-    site.write_query.emit(with(&site.location.query, what));
+pub fn show(site: &Site, view: Option<&str>) {
+    site.write_query.emit(with(&site.location.query, view));
 }
 
 /// What leads to a state of a lab before a lecture hall. The lab's query is made when it is asked for.
@@ -59,13 +59,13 @@ pub fn going(
     site: &Site,
     lab: &'static str,
     query: impl Fn() -> String + 'static,
-    what: &'static str,
+    view: &'static str,
 ) -> Callback<MouseEvent> {
     let go = site.go_here.clone();
     Callback::from(move |_: MouseEvent| {
         // Only a press may ask for the whole screen.
         browser::fill_screen(true);
-        go.emit(Location { route: Route::lab(lab), query: with(&query(), Some(what)) });
+        go.emit(Location { route: Route::lab(lab), query: with(&query(), Some(view)) });
     })
 }
 

@@ -49,9 +49,9 @@ pub fn RunFrame(props: &RunFrameProps) -> Html {
         use_effect_with((), move |()| {
             let window = web_sys::window().expect("effects run in a browser");
             let settle = {
-                let told = std::cell::Cell::new(false);
+                let is_settled = std::cell::Cell::new(false);
                 std::rc::Rc::new(move |outcome: FrameOutcome| {
-                    if !told.replace(true) {
+                    if !is_settled.replace(true) {
                         is_over.set(true);
                         on_outcome.emit(outcome);
                     }

@@ -103,11 +103,11 @@ fn zoom(film: &Film, desk: &Desk) -> Html {
 fn drawing(film: &Rc<Film>, kinds: &[Kind], picture: &SpaceTime) -> Html {
     let SpaceTime { width, height, .. } = *picture;
     let plot_width = width - GUTTER;
-    let said = words::space_time(film, picture);
+    let description = words::space_time(film, picture);
     let is_easy = picture.arrows.len() <= HITS_MAX;
     // A picture within the picture: what reaches beyond the window is cut off.
     html! {
-        <svg class={if is_easy { "space-time" } else { "space-time dense" }} role="img" aria-label={said}
+        <svg class={if is_easy { "space-time" } else { "space-time dense" }} role="img" aria-label={description}
             viewBox={format!("0 0 {width} {height}")}>
             { lane_lines(picture) }
             <svg x={GUTTER.to_string()} width={plot_width.to_string()} height={height.to_string()}

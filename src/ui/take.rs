@@ -40,19 +40,19 @@ pub fn take(
     query: impl Fn() -> String + 'static,
     report: impl Fn() -> String + 'static,
     site: &Site,
-    said: &UseStateHandle<Copied>,
+    copied: &UseStateHandle<Copied>,
 ) -> Html {
     let copy = |text: Rc<dyn Fn() -> String>, done: &'static str| {
-        let said = said.setter();
+        let copied = copied.setter();
         Callback::from(move |event: MouseEvent| {
-            let (text, said) = (text(), said.clone());
+            let (text, copied) = (text(), copied.clone());
             if event.detail() == ASKED {
                 return browser::ask_script("faultline-taken", &[("text", &text)]);
             }
             spawn_local(async move {
                 match browser::copy(&text).await {
-                    Ok(()) => said.set((done.to_owned(), String::new())),
-                    Err(()) => said.set((NOT_COPIED.to_owned(), text)),
+                    Ok(()) => copied.set((done.to_owned(), String::new())),
+                    Err(()) => copied.set((NOT_COPIED.to_owned(), text)),
                 }
             });
         })
@@ -76,8 +76,8 @@ pub fn take(
                 { present }
             </p>
             <div role="status">
-                <p class="hint">{ &said.0 }</p>
-                <pre hidden={said.1.is_empty()}>{ &said.1 }</pre>
+                <p class="hint">{ &copied.0 }</p>
+                <pre hidden={copied.1.is_empty()}>{ &copied.1 }</pre>
             </div>
         </div>
     }

@@ -68,7 +68,7 @@ fn scrubber(playhead: &Playhead, films: &[Rc<Film>]) -> Html {
         })
     };
     let (at, end) = (playhead.at, playhead.end);
-    let said = films.first().map_or_else(|| words::at(at), |film| words::here(film, at));
+    let value_text = films.first().map_or_else(|| words::at(at), |film| words::here(film, at));
     let text = if IS_LIVE {
         Html::default()
     } else {
@@ -78,7 +78,7 @@ fn scrubber(playhead: &Playhead, films: &[Rc<Film>]) -> Html {
         <div class="scrubber">
             <span class="track">
                 <input ref={slider} type="range" min="0" max={end.0.max(1).to_string()} step="1"
-                    value={at.0.to_string()} aria-label={words::PLAYHEAD} aria-valuetext={said} {oninput}
+                    value={at.0.to_string()} aria-label={words::PLAYHEAD} aria-valuetext={value_text} {oninput}
                     onkeydown={slider_keys(playhead)} />
                 { for films.first().map(|film| marks(film, end)) }
             </span>

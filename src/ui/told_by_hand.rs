@@ -39,9 +39,9 @@ impl ByHand {
         ByHand { steps, ..run }
     }
 
-    fn tell(&mut self, at: Tick, what: EventKind) {
+    fn tell(&mut self, at: Tick, kind: EventKind) {
         let place = self.events.partition_point(|event| event.at <= at);
-        self.events.insert(place, Event { at, what });
+        self.events.insert(place, Event { at, what: kind });
     }
 
     /// A message from `r0 > r1`, sent and due at these times, with its fate and when that came.

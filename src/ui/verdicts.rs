@@ -38,13 +38,16 @@ pub fn folded_verdicts(lines: &[VerdictLine], playhead: &Playhead) -> Html {
 /// The same with `more` in each verdict, by its place.
 pub fn folded_with(lines: &[VerdictLine], playhead: &Playhead, more: &dyn Fn(usize) -> Html) -> Html {
     let count = |standing: Standing| lines.iter().filter(|line| line.standing == standing).count();
-    let (class, sign, said) = match count(Standing::Broken) {
+    let (class, sign, headline) = match count(Standing::Broken) {
         0 => ("holds", "✓", words::all_kept(count(Standing::Kept))),
         n => ("broken", "✗", words::some_broken(n)),
     };
     html! {
         <details class={classes!("promises-line", class)}>
-            <summary><span class="sign" aria-hidden="true">{ sign }</span><span role="status">{ changing(said) }</span></summary>
+            <summary>
+                <span class="sign" aria-hidden="true">{ sign }</span>
+                <span role="status">{ changing(headline) }</span>
+            </summary>
             { verdicts_with(lines, playhead, more) }
         </details>
     }

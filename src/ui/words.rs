@@ -390,15 +390,15 @@ pub fn more_faults(n: usize) -> String {
 
 /// The space-time diagram in a sentence; the log tells it in full.
 pub fn space_time(film: &Film, picture: &SpaceTime) -> String {
-    let (window, told) = (picture.window, film.recording());
+    let (window, recording) = (picture.window, film.recording());
     let n_lost = picture.arrows.iter().filter(|arrow| arrow.end == End::Lost).count();
     format!(
         "From {} to {}: {} clients, {} replicas, {} operations, {} messages, {n_lost} of them lost. The event log \
          says the same in words.",
         at(window.from),
         at(window.to),
-        told.n_clients(),
-        told.n_replicas(),
+        recording.n_clients(),
+        recording.n_replicas(),
         picture.bars.len(),
         picture.arrows.len(),
     )

@@ -55,7 +55,7 @@ pub fn Screen(props: &TellingProps) -> Html {
 pub fn Hall() -> Html {
     let site = use_site();
     let is_on = present::shown(&site).is_some();
-    let said = use_state(|| "");
+    let copy_status = use_state(|| "");
     let newest = use_mut_ref(|| site.clone());
     newest.replace(site.clone());
     use_effect_with(is_on, move |is_on| {
@@ -79,12 +79,16 @@ pub fn Hall() -> Html {
     }
     let on_fill = Callback::from(|_: MouseEvent| browser::fill_screen(!browser::fills_screen()));
     let on_copy = {
-        let (site, said) = (site.clone(), said.setter());
+        let (site, copy_status) = (site.clone(), copy_status.setter());
         Callback::from(move |_: MouseEvent| {
             let link = browser::absolute(&site.href(&site.location.route, &site.location.query));
-            let said = said.clone();
+            let copy_status = copy_status.clone();
             spawn_local(async move {
-                said.set(if browser::copy(&link).await.is_ok() { "Link copied" } else { "Copy the address instead" });
+                copy_status.set(if browser::copy(&link).await.is_ok() {
+                    "Link copied"
+                } else {
+                    "Copy the address instead"
+                });
             });
         })
     };
@@ -98,7 +102,7 @@ pub fn Hall() -> Html {
             { tool("fill", "Full screen (F)", "M4 9V4H9M15 4H20V9M20 15V20H15M9 20H4V15", on_fill) }
             { tool("dark", "Black screen (.)", "M4 5H20V16H4ZM9 20H15", Callback::from(|_: MouseEvent| remote::darken())) }
             { tool("link", "Copy the link to this screen (L)", LINK, on_copy) }
-            <span role="status">{ changing(*said) }</span>
+            <span role="status">{ changing(*copy_status) }</span>
         </p>
     }
 }

@@ -95,9 +95,9 @@ impl Desk {
             Some(card) => Edit::Rewrite(card.clone(), texts),
         };
         let text = match self.decks.edit(&self.deck, edit) {
-            Ok(said) => {
+            Ok(confirmation) => {
                 self.forget(typed.card.as_ref());
-                said.to_owned()
+                confirmation.to_owned()
             }
             Err(fault) => {
                 let mut all = self.typed.borrow_mut();
@@ -126,13 +126,13 @@ impl Desk {
 /// The editor.
 #[component]
 pub fn DeckEditor(props: &DeckEditorProps) -> Html {
-    let said = use_state(Said::default);
+    let status = use_state(Said::default);
     let typed = use_mut_ref(Vec::new);
     let n_shown = use_state(|| N_SHOWN);
     // The cards that a search found when it was typed: a card stays in view while its words change.
     let found = use_state(|| None::<Vec<String>>);
     let deck = Rc::new(props.deck.clone());
-    let desk = Desk { decks: props.decks.clone(), deck: deck.clone(), typed, said: said.setter() };
+    let desk = Desk { decks: props.decks.clone(), deck: deck.clone(), typed, said: status.setter() };
     use_settling(&desk);
     // The button that opened it is gone.
     use_effect_with((), |()| browser::focus(".editor"));
@@ -155,7 +155,7 @@ pub fn DeckEditor(props: &DeckEditorProps) -> Html {
         None => cards,
         Some(found) => cards.into_iter().filter(|(_, card)| found.binary_search(&card.id).is_ok()).collect(),
     };
-    let undo = said.removed.clone().map_or_else(nothing, |removed| {
+    let undo = status.removed.clone().map_or_else(nothing, |removed| {
         let desk = desk.clone();
         button("Undo", Callback::from(move |_| desk.put_back(removed.clone())))
     });
@@ -172,7 +172,7 @@ pub fn DeckEditor(props: &DeckEditorProps) -> Html {
             <ol>{ for cards.iter().take(*n_shown).map(|(at, card)| entry(&desk, *at, card)) }</ol>
             { if cards.len() > *n_shown { button("Show more cards", more) } else { nothing() } }
             <div class="saying">
-                <p role="status">{ message(&said.text) }</p>
+                <p role="status">{ message(&status.text) }</p>
                 { undo }
                 { button("Done", on_close) }
             </div>

@@ -166,7 +166,7 @@ fn actions(deck: &OwnDeck, decks: &DecksHandle, turn: &UseStateHandle<Turn>) -> 
 }
 
 fn how_to() -> Html {
-    let column = |name: &'static str, what: &'static str| row(name, vec![what.to_owned()]);
+    let column = |name: &'static str, meaning: &'static str| row(name, vec![meaning.to_owned()]);
     html! {
         <div class="prose">
             <p>

@@ -63,11 +63,11 @@ const REPLACED: &str = "replaced, with what you know of its cards";
 
 /// What to say when a deck has taken the place of another.
 fn told_replaced(deck: &OwnDeck, shelf: &Shelf) -> String {
-    let told = told(deck, REPLACED);
+    let summary = told(deck, REPLACED);
     match shelf.deck(&deck.id).map_or(0, |known| own_decks::n_new(deck, known)) {
-        0 => told,
-        1 => format!("{told} 1 is new to you."),
-        n => format!("{told} {n} are new to you."),
+        0 => summary,
+        1 => format!("{summary} 1 is new to you."),
+        n => format!("{summary} {n} are new to you."),
     }
 }
 
@@ -79,8 +79,8 @@ pub fn open(source: Source, reading: Reading, decks: DecksHandle, opened: UseSta
             Ok(read) => take(&source, read, &decks),
             Err(Unread::Fault(why)) => Opened { said: format!("{called} was not opened. {why}"), ..Opened::default() },
             Err(Unread::Doubt(doubt)) => {
-                let said = format!("{called} can be read in more than one way.");
-                Opened { said, doubt: Some((source, doubt)), ..Opened::default() }
+                let message = format!("{called} can be read in more than one way.");
+                Opened { said: message, doubt: Some((source, doubt)), ..Opened::default() }
             }
         };
         opened.set(outcome);
@@ -104,7 +104,7 @@ fn take(source: &Source, read: Read, decks: &DecksHandle) -> Opened {
     let mut deck = read.into_deck(&source.file, browser::moment().at);
     let known = decks.shelf.deck(&deck.id);
     let fields = source.fields.clone();
-    let opened = |said, rival| Opened { said, faults, n_faults, notes, rival, doubt: None, fields };
+    let opened = |message, rival| Opened { said: message, faults, n_faults, notes, rival, doubt: None, fields };
     if let Some(known) = known {
         own_decks::recognise(&mut deck, known);
         // A table has no room for a title.
@@ -113,12 +113,12 @@ fn take(source: &Source, read: Read, decks: &DecksHandle) -> Opened {
         }
     }
     if n == 0 {
-        let said = format!("{} has no card that could be read; nothing has changed.", source.called);
-        return opened(said, None);
+        let message = format!("{} has no card that could be read; nothing has changed.", source.called);
+        return opened(message, None);
     }
     if let Some(known) = known.filter(|known| known.cards != deck.cards) {
-        let said = format!("You already have a deck of this name. {}", told(known, "is unchanged"));
-        return opened(said, Some(deck));
+        let message = format!("You already have a deck of this name. {}", told(known, "is unchanged"));
+        return opened(message, Some(deck));
     }
     let opened = opened(told(&deck, if known.is_some() { REPLACED } else { "opened" }), None);
     decks.put(deck);
@@ -226,9 +226,9 @@ pub fn account(opened: &Opened, decks: &DecksHandle, setter: &UseStateSetter<Ope
 /// Asks before a deck replaces another.
 fn rivals(opened: &Opened, decks: &DecksHandle, set: &UseStateSetter<Opened>) -> Html {
     let Some(rival) = &opened.rival else { return nothing() };
-    let put = |name: &'static str, deck: OwnDeck, said: String| {
+    let put = |name: &'static str, deck: OwnDeck, message: String| {
         let (decks, set) = (decks.clone(), set.clone());
-        let next = Opened { said, rival: None, ..opened.clone() };
+        let next = Opened { said: message, rival: None, ..opened.clone() };
         let onclick = Callback::from(move |_| {
             decks.put(deck.clone());
             next.finish();
@@ -237,11 +237,11 @@ fn rivals(opened: &Opened, decks: &DecksHandle, set: &UseStateSetter<Opened>) ->
         button(name, onclick)
     };
     let beside = decks.shelf.beside(rival);
-    let said = told(&beside, "opened");
+    let message = told(&beside, "opened");
     html! {
         <p class="actions">
             { put("Replace it", rival.clone(), told_replaced(rival, &decks.shelf)) }
-            { put("Keep both", beside, said) }
+            { put("Keep both", beside, message) }
         </p>
     }
 }

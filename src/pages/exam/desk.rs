@@ -144,9 +144,9 @@ fn steps(item: &Item, order: &[usize], at: usize, handle: &SittingHandle) -> Htm
 }
 
 /// An answer as it is shown.
-pub fn said(said: &Said) -> Html {
+pub fn said(wording: &Said) -> Html {
     let step = |step: &&'static [Inline]| html! { <li>{ definition(step) }</li> };
-    match said {
+    match wording {
         Said::Text(text) => definition(text),
         Said::Plain(text) => html! { {text} },
         Said::Steps(steps) => html! { <ol>{ for steps.iter().map(step) }</ol> },
@@ -272,7 +272,7 @@ mod tests {
 
     #[test]
     fn the_time_is_said_twice_and_not_before_it_is_short() {
-        for (left_ms, minutes, said) in [
+        for (left_ms, minutes, expected) in [
             (900_000, 20, ""),
             (300_001, 20, ""),
             (300_000, 20, "5 min left"),
@@ -282,7 +282,7 @@ mod tests {
             (300_000, 5, ""),
             (60_000, 1, ""),
         ] {
-            assert_eq!(warning(left_ms, minutes), said, "{left_ms} of {minutes}");
+            assert_eq!(warning(left_ms, minutes), expected, "{left_ms} of {minutes}");
         }
     }
 }

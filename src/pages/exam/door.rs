@@ -68,14 +68,14 @@ mod tests {
 
     #[test]
     fn few_topics_are_named_and_many_are_counted() {
-        for (topics, said) in [
+        for (topics, expected) in [
             (&[][..], ""),
             (&["CAP"], "About CAP."),
             (&["CAP", "Quorums"], "About CAP and Quorums."),
             (&["A", "B", "C", "D"], "About A, B, C and D."),
             (&["A", "B", "C", "D", "E"], "About 5 topics."),
         ] {
-            assert_eq!(about(topics), said);
+            assert_eq!(about(topics), expected);
         }
     }
 }

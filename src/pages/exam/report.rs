@@ -48,11 +48,11 @@ fn actions(site: &Site, blueprint: &Blueprint, report: &Report, handle: &Sitting
         let text = text.clone();
         let button: web_sys::HtmlElement = event.target_unchecked_into();
         spawn_local(async move {
-            let said = match browser::copy(&(named() + &text)).await {
+            let copy_status = match browser::copy(&(named() + &text)).await {
                 Ok(()) => "Copied",
                 Err(()) => "The browser did not allow copying",
             };
-            button.set_inner_text(said);
+            button.set_inner_text(copy_status);
         });
     });
     let on_print = Callback::from(|_: MouseEvent| browser::print());

@@ -68,13 +68,13 @@ impl Start {
     /// What to say of an exam of another link, if one is under way.
     pub fn other(&self) -> Html {
         let Some(other) = &*self.sitting.other else { return nothing() };
-        let what = match other.handed_in {
+        let sentence = match other.handed_in {
             Some(_) => "The report of your last exam is still here. ",
             None => "An exam is under way, and its clock goes on. ",
         };
         let name = if other.handed_in.is_some() { "Look at it" } else { "Go on with it" };
         let content = html! {
-            <p>{ what }<Link to={Route::Exam} query={other.query.clone()}>{ name }</Link>{ "." }</p>
+            <p>{ sentence }<Link to={Route::Exam} query={other.query.clone()}>{ name }</Link>{ "." }</p>
         };
         notice("Another exam", content)
     }

@@ -34,7 +34,7 @@ pub fn Search() -> Html {
         })
     };
     let found = index.find(&words);
-    let said = if found.entries.is_empty() && !is_whole { String::new() } else { said(&found, &words) };
+    let summary = if found.entries.is_empty() && !is_whole { String::new() } else { said(&found, &words) };
     html! {
         <div class="page search">
             <h1 tabindex="-1">{ "Search" }</h1>
@@ -44,7 +44,7 @@ pub fn Search() -> Html {
                     <input type="search" value={words.clone()} {oninput} maxlength="100" />
                 </label>
             </p>
-            <p role="status" class="meta">{ said }</p>
+            <p role="status" class="meta">{ summary }</p>
             { if is_whole { nothing() } else { loading.view() } }
             <ul class="found">{ for found.entries.iter().enumerate().map(|(at, entry)| html! {
                 <li key={at}>

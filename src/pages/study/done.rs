@@ -147,7 +147,7 @@ mod tests {
 
     #[test]
     fn the_day_is_told_by_its_cards() {
-        for (n_done, n_missed, said) in [
+        for (n_done, n_missed, expected) in [
             (0, 0, "Nothing is due today."),
             (1, 0, "Your card held."),
             (14, 0, "All of your 14 cards held."),
@@ -155,7 +155,7 @@ mod tests {
             (3, 1, "2 of your 3 cards held. The dashed one comes back soon."),
             (14, 2, "12 of your 14 cards held. The 2 dashed ones come back soon."),
         ] {
-            assert_eq!(held(n_done, n_missed), said);
+            assert_eq!(held(n_done, n_missed), expected);
         }
     }
 }

@@ -116,8 +116,8 @@ mod tests {
         let check = |chosen: &[&str], typed: &str, said_of: &str| {
             let today = Day::parse("2026-11-21").expect("a date");
             let exam = Day::parse(typed).filter(|day| *day > today);
-            let said = said(&of(chosen), &known, typed, exam, today);
-            assert!(said.contains(said_of), "{said}");
+            let sentence = said(&of(chosen), &known, typed, exam, today);
+            assert!(sentence.contains(said_of), "{sentence}");
         };
         check(&[], "", "You can change this later");
         check(&["cap"], "", " cards. You can change this later");

@@ -99,8 +99,8 @@ pub fn TeachersPage() -> Html {
             { one_file(&root) }
             <h2>{ "Cards for other programs" }</h2>
             { link_notes(&notes) }
-            <ul>{ for WHAT_THEY_ARE.iter().map(|(name, what)| html! {
-                <li key={*name}><strong>{ *name }</strong>{ ": " }{ *what }</li>
+            <ul>{ for WHAT_THEY_ARE.iter().map(|(name, meaning)| html! {
+                <li key={*name}><strong>{ *name }</strong>{ ": " }{ *meaning }</li>
             }) }</ul>
             { once_running(|| html! {
                 <>

@@ -169,14 +169,14 @@ pub fn Question(props: &QuestionProps) -> Html {
             }
         }
         Phase::Ours => {
-            let (said, not) = (desk.clone(), desk.clone());
+            let (yes, not) = (desk.clone(), desk.clone());
             html! {
                 <div class="speak">
                     { asks }
                     <p class="ours">{ rich_text(&asked.say) }</p>
                     <p class="meta">{ "Did you say what is underlined?" }</p>
                     <p class="actions">
-                        <button type="button" class="primary" aria-keyshortcuts="1" onclick={move |_: MouseEvent| said.judge(true)}>
+                        <button type="button" class="primary" aria-keyshortcuts="1" onclick={move |_: MouseEvent| yes.judge(true)}>
                             { "I said it" }
                         </button>
                         <button type="button" aria-keyshortcuts="2" onclick={move |_: MouseEvent| not.judge(false)}>
@@ -227,10 +227,10 @@ fn offered(desk: &Desk) -> Html {
 /// Whether the guess was right, and why.
 fn why(desk: &Desk) -> Html {
     let Some(chosen) = *desk.chosen else { return html! {} };
-    let said = if desk.order[chosen] == 0 { "Yes." } else { "Not this time." };
+    let verdict = if desk.order[chosen] == 0 { "Yes." } else { "Not this time." };
     html! {
         <div class="why">
-            <h2>{ said }<span class="in-short">{ " " }{ rich_text(&desk.card.answer) }{ "." }</span></h2>
+            <h2>{ verdict }<span class="in-short">{ " " }{ rich_text(&desk.card.answer) }{ "." }</span></h2>
             <p>{ rich_text(&desk.card.why) }</p>
         </div>
     }

@@ -126,8 +126,8 @@ fn ink(program: &str, fault: Option<&Fault>, caret: usize) -> Html {
                 { for parts(text).into_iter().enumerate().map(colour) }
                 { for note.map(|fault| {
                     // Below its own line it need not be named.
-                    let said = if wrong == Some(at) { fault.text.clone() } else { fault.to_string() };
-                    html! { <span key="note" class="note">{ said }</span> }
+                    let message = if wrong == Some(at) { fault.text.clone() } else { fault.to_string() };
+                    html! { <span key="note" class="note">{ message }</span> }
                 }) }
             </div>
         }

@@ -102,9 +102,9 @@ fn marks(transcript: &Transcript, now: Tick) -> Vec<Mark> {
         answer(operation, wronged.is_some_and(|(_, at)| (*at).min(end) <= now), is_count, end)
     });
     let deeds = transcript.steps().iter().filter_map(|step| {
-        let (word, said) = deed(&step.deed)?;
+        let (word, sentence) = deed(&step.deed)?;
         let at = step.at.min(end);
-        Some(Mark { at, row: N_PEOPLE, feeling: Feeling::Fine, value: String::new(), word, said })
+        Some(Mark { at, row: N_PEOPLE, feeling: Feeling::Fine, value: String::new(), word, said: sentence })
     });
     let mut marks: Vec<Mark> = answers.chain(deeds).collect();
     marks.sort_by_key(|mark| mark.at);
@@ -124,7 +124,7 @@ fn answer(operation: &Operation, is_wronged: bool, is_count: bool, end: Tick) ->
         _ => seen(),
     };
     let is_done = matches!(outcome, Outcome::Done(_));
-    let (feeling, word, said) = match (action.is_write(), is_done) {
+    let (feeling, word, sentence) = match (action.is_write(), is_done) {
         (true, true) if is_wronged => (Feeling::Wronged, "gone", format!("{who}’s {value} was saved, and is gone.")),
         (true, true) => (Feeling::Fine, "saved", format!("{who}’s {value} is saved.")),
         (true, false) => (Feeling::Empty, "no answer", format!("{who} does not hear whether {value} is saved.")),
@@ -141,7 +141,7 @@ fn answer(operation: &Operation, is_wronged: bool, is_count: bool, end: Tick) ->
         (false, false) => (Feeling::Empty, "no answer", format!("{who} gets no answer.")),
     };
     let value = if !is_done && !action.is_write() { "✕".to_owned() } else { value };
-    Mark { at: returned.unwrap_or(end).min(end), row: *client, feeling, value, word: word.to_owned(), said }
+    Mark { at: returned.unwrap_or(end).min(end), row: *client, feeling, value, word: word.to_owned(), said: sentence }
 }
 
 /// What was done to the servers, in a word and in a sentence; nothing for what people ask.
@@ -176,9 +176,9 @@ mod tests {
         let scenario = Scenario { steps: parse_steps(challenge.breaks()).0, seed: 0 };
         let servers = challenge.servers(challenge.starter).expect("a program");
         let marks = marks(&Transcript::of(challenge, &servers, &scenario), at);
-        for (feeling, said) in marks_of {
-            let is_there = marks.iter().any(|mark| mark.feeling == *feeling && mark.said == *said);
-            assert!(is_there, "{}: {said} in {marks:#?}", challenge.name);
+        for (feeling, sentence) in marks_of {
+            let is_there = marks.iter().any(|mark| mark.feeling == *feeling && mark.said == *sentence);
+            assert!(is_there, "{}: {sentence} in {marks:#?}", challenge.name);
         }
     }
 

@@ -60,12 +60,12 @@ impl Choice {
 pub fn Homework(HomeworkProps { draft }: &HomeworkProps) -> Html {
     let site = use_site();
     let choice = use_state_eq(Choice::default);
-    let said = use_state(|| "");
+    let copy_status = use_state(|| "");
     let task = choice.task(draft);
     let set = {
-        let (choice, said) = (choice.clone(), said.setter());
+        let (choice, copy_status) = (choice.clone(), copy_status.setter());
         move |next: Choice| {
-            said.set("");
+            copy_status.set("");
             choice.set(next);
         }
     };
@@ -99,11 +99,11 @@ pub fn Homework(HomeworkProps { draft }: &HomeworkProps) -> Html {
     let query = task.to_query();
     let on_link = {
         let (site, query) = (site.clone(), query.clone());
-        copies(move || address(&site, &query), &said)
+        copies(move || address(&site, &query), &copy_status)
     };
     let on_element = {
         let (site, task) = (site.clone(), task.clone());
-        copies(move || element(&site, &task), &said)
+        copies(move || element(&site, &task), &copy_status)
     };
     html! {
         <div class="homework">
@@ -124,7 +124,7 @@ pub fn Homework(HomeworkProps { draft }: &HomeworkProps) -> Html {
                     <Link to={Route::Write} query={query.clone()}>{ "Open it as they see it" }</Link>
                 </p>
             }
-            <p role="status" class="hint">{ changing(*said) }</p>
+            <p role="status" class="hint">{ changing(*copy_status) }</p>
             <p class="on-a-host">
                 { words::PACKAGES }
                 { for STANDARDS.iter().map(|(word, standard)| {
@@ -158,12 +158,12 @@ fn element(site: &Site, task: &Task) -> String {
 }
 
 /// Copies a text that is made when it is asked for.
-fn copies(text: impl Fn() -> String + 'static, said: &UseStateHandle<&'static str>) -> Callback<MouseEvent> {
-    let said = said.setter();
+fn copies(text: impl Fn() -> String + 'static, copy_status: &UseStateHandle<&'static str>) -> Callback<MouseEvent> {
+    let copy_status = copy_status.setter();
     Callback::from(move |_: MouseEvent| {
-        let (text, said) = (text(), said.clone());
+        let (text, copy_status) = (text(), copy_status.clone());
         spawn_local(async move {
-            said.set(if browser::copy(&text).await.is_ok() { "Copied." } else { words::NOT_COPIED });
+            copy_status.set(if browser::copy(&text).await.is_ok() { "Copied." } else { words::NOT_COPIED });
         });
     })
 }

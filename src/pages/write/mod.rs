@@ -130,7 +130,7 @@ pub fn WritePage() -> Html {
     let servers = use_memo((), |()| Servers::default());
     let hunting = use_state_eq(|| Hunting::Idle);
     let selection = use_state_eq(DeskState::default);
-    let said = use_state(|| "");
+    let copy_status = use_state(|| "");
     use_effect_with((), |()| drop(loading::looks(WRITING_LOOKS)));
     let on_rest = {
         let at = at.setter();
@@ -274,8 +274,8 @@ pub fn WritePage() -> Html {
                 <div class="run" id={PICTURE}>
                     { stage.view() }
                     { stage.story() }
-                    <p class="actions">{ button(words::CALM, on_calm) }{ copy(&draft, &site, &said) }</p>
-                    <p role="status" class="hint">{ changing(*said) }</p>
+                    <p class="actions">{ button(words::CALM, on_calm) }{ copy(&draft, &site, &copy_status) }</p>
+                    <p role="status" class="hint">{ changing(*copy_status) }</p>
                     <details class="kept"><summary>{ words::KEPT }</summary>{ stage.kept() }</details>
                     if !is_alone {
                         <details class="for-teachers">
@@ -357,12 +357,12 @@ fn use_solved(is_solved: bool, task: &Task, kept: &UseStateHandle<Kept>, ladder:
     });
 }
 
-fn copy(draft: &Draft, site: &Site, said: &UseStateHandle<&'static str>) -> Html {
-    let (address, said) = (site.href(&Route::Write, &draft.to_query()), said.setter());
+fn copy(draft: &Draft, site: &Site, copy_status: &UseStateHandle<&'static str>) -> Html {
+    let (address, copy_status) = (site.href(&Route::Write, &draft.to_query()), copy_status.setter());
     let onclick = Callback::from(move |_: MouseEvent| {
-        let (address, said) = (browser::absolute(&address), said.clone());
+        let (address, copy_status) = (browser::absolute(&address), copy_status.clone());
         spawn_local(async move {
-            said.set(if browser::copy(&address).await.is_ok() { words::COPIED } else { words::NOT_COPIED });
+            copy_status.set(if browser::copy(&address).await.is_ok() { words::COPIED } else { words::NOT_COPIED });
         });
     });
     button(words::COPY, onclick)

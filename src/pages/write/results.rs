@@ -138,7 +138,7 @@ pub fn ladder(task: &Task, standings: &[Kept]) -> Html {
         let kept = standings.get(place);
         let is_solved = kept.is_some_and(|kept| kept.is_solved);
         let is_begun = kept.is_some_and(|kept| kept.program.as_deref().is_some_and(|it| it != challenge.starter));
-        let (class, mark, said) = match (is_solved, is_begun) {
+        let (class, mark, progress) = match (is_solved, is_begun) {
             (true, _) => ("done", "✓".to_owned(), words::SOLVED),
             (false, true) => ("begun", (place + 1).to_string(), words::BEGUN),
             _ => ("open", (place + 1).to_string(), ""),
@@ -147,7 +147,7 @@ pub fn ladder(task: &Task, standings: &[Kept]) -> Html {
             <li key={challenge.name} {class} aria-current={current}>
                 <Link to={Route::Write} {query}>
                     <span class="rung">{ changing(mark) }</span>{ " " }<span class="name">{ challenge.title }</span>
-                    <span class="hidden-name">{ changing(said) }</span>
+                    <span class="hidden-name">{ changing(progress) }</span>
                 </Link>
             </li>
         }

@@ -115,7 +115,7 @@ pub fn hunted(Hunted { found, n_runs, n_steps }: &Hunted) -> String {
         };
         return format!("Your program held in {runs}.{all} This is no proof: a longer run may still break it.");
     };
-    let what = match &find.trouble {
+    let failure = match &find.trouble {
         Trouble::Program(fault) => trouble(fault.line, &fault.text),
         Trouble::Storm => Trouble::Storm.to_string(),
         Trouble::Broken(sentence) => trouble(0, sentence),
@@ -129,7 +129,7 @@ pub fn hunted(Hunted { found, n_runs, n_steps }: &Hunted) -> String {
             )
         }
     };
-    format!("Broken: {what} {how}")
+    format!("Broken: {failure} {how}")
 }
 
 #[cfg(test)]
@@ -144,11 +144,11 @@ mod tests {
 
     #[test]
     fn a_hunt_in_vain_says_what_it_proves() {
-        let said = hunted(&Hunted { found: None, n_runs: 2_345, n_steps: 3 });
+        let sentence = hunted(&Hunted { found: None, n_runs: 2_345, n_steps: 3 });
         assert!(
-            said.starts_with("Your program held in 2,345 runs. Among them were all runs of up to 3 steps"),
-            "{said}"
+            sentence.starts_with("Your program held in 2,345 runs. Among them were all runs of up to 3 steps"),
+            "{sentence}"
         );
-        assert!(said.ends_with("This is no proof: a longer run may still break it."), "{said}");
+        assert!(sentence.ends_with("This is no proof: a longer run may still break it."), "{sentence}");
     }
 }

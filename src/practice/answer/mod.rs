@@ -277,8 +277,8 @@ fn count(text: &str) -> Result<u64, Why> {
     }
 }
 
-fn mismatch(text: &str, what: &str, unit: Unit) -> Why {
-    Why::Said(format!("“{text}” is {what}, and the question asks for another thing: write {}", example(unit)))
+fn mismatch(text: &str, kind: &str, unit: Unit) -> Why {
+    Why::Said(format!("“{text}” is {kind}, and the question asks for another thing: write {}", example(unit)))
 }
 
 #[cfg(test)]
@@ -353,11 +353,11 @@ mod tests {
 
     /// What a student may mean, as it is shown.
     fn check_readings(text: &str, unit: Unit, expect: &str) {
-        let said = readings(text, unit).map(|readings| {
+        let actual = readings(text, unit).map(|readings| {
             let shown: Vec<String> = readings.values.iter().map(|value| value.shown(unit)).collect();
             shown.join(", ") + if readings.doubt.is_some() { ", if right" } else { "" }
         });
-        assert_eq!(said.unwrap_or_else(|why| why), expect, "{text}");
+        assert_eq!(actual.unwrap_or_else(|why| why), expect, "{text}");
     }
 
     #[test]

@@ -163,7 +163,7 @@ impl Answering {
 
     /// Tells the page around a frame.
     fn tell(&self, given: &Given, rating: Rating, how: How) {
-        let said = match given {
+        let given_text = match given {
             Given::Recalled => String::new(),
             Given::Chosen(shown) | Given::Predicted(shown, _) => plain(choice_text(self.card, self.order[*shown])),
             Given::Number(checked) => checked.typed.clone(),
@@ -174,7 +174,7 @@ impl Answering {
         };
         let is_right = (*given != Given::Recalled).then_some(rating != Rating::Again);
         let expected = (*self.asked).as_ref().map_or_else(|| plain(&self.card.answer), Asked::shown);
-        Answered { card: &self.card.id, how, is_right, rating, given: &said, expected: &expected }.tell();
+        Answered { card: &self.card.id, how, is_right, rating, given: &given_text, expected: &expected }.tell();
     }
 
     fn review(&self, rating: Rating, how: How, misconception: Option<String>) -> Review {

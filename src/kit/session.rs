@@ -114,13 +114,13 @@ fn opened<C: Config>(query: &str) -> String {
 }
 
 thread_local! {
-    /// The query of the newest configuration, from before it is rendered and before the link follows.
-    static NEWEST: RefCell<Option<String>> = const { RefCell::new(None) };
+    /// Makes the query of the newest configuration, from before it is rendered and before the link follows.
+    static NEWEST: RefCell<Option<Box<dyn Fn() -> String>>> = const { RefCell::new(None) };
 }
 
 /// The query that shows again what was just asked for, even if showing it went wrong.
 pub fn newest_query() -> Option<String> {
-    NEWEST.with_borrow(Clone::clone)
+    NEWEST.with_borrow(|newest| newest.as_ref().map(|query| query()))
 }
 
 impl<C: Config> Reducible for History<C> {
@@ -128,7 +128,8 @@ impl<C: Config> Reducible for History<C> {
 
     fn reduce(self: Rc<Self>, action: Action<C>) -> Rc<Self> {
         let next = Self::with_locks(&self, self.clone().after(action));
-        NEWEST.set(Some(next.present.to_query()));
+        let newest = next.clone();
+        NEWEST.set(Some(Box::new(move || newest.present.to_query())));
         next
     }
 }
@@ -282,11 +283,14 @@ pub fn use_session<C: Config>() -> Session<C> {
     {
         let (written, _) = present::split(&site.location.query);
         let write = site.write_query.clone();
-        use_effect_with((history.present.clone(), shown.clone()), move |(present, shown)| {
-            let query = present::with(&present.to_query(), shown.as_deref());
-            // A link that says the same in other words, such as an empty one for the default, stays as it is.
-            let is_same = History::<C>::open(&written).present == *present;
-            let timer = (!is_same).then(|| Timeout::new(LINK_DELAY_MS, move || write.emit(query)));
+        use_effect_with((history.present.clone(), shown.clone()), move |newest| {
+            let (present, shown) = newest.clone();
+            let timer = Timeout::new(LINK_DELAY_MS, move || {
+                // A link that says the same in other words, such as an empty one for the default, stays as it is.
+                if History::<C>::open(&written).present != present {
+                    write.emit(present::with(&present.to_query(), shown.as_deref()));
+                }
+            });
             move || drop(timer)
         });
     }

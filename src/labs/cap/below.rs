@@ -40,15 +40,18 @@ fn look(quest: &Quest<CapConfig>) -> Html {
 #[derive(Clone)]
 pub struct CapVisit {
     pub scene: Scene<CapConfig>,
-    pub all: Rc<All>,
     pub run: Rc<CapRun>,
 }
 
 impl CapVisit {
     fn of(scene: &Scene<CapConfig>) -> CapVisit {
-        let all = ALL.with(|newest| newest.of(&scene.config().scenario(), All::of));
-        let run = Rc::new(all.shown(scene.config().show));
-        CapVisit { scene: scene.clone(), all, run }
+        let shown = CapConfig { show: scene.config().show, ..scene.config().scenario() };
+        CapVisit { scene: scene.clone(), run: SHOWN.with(|newest| newest.of(&shown, CapRun::of)) }
+    }
+
+    /// The runs of all systems. Only drawers speak of them, so no control waits for them.
+    pub fn all(&self) -> Rc<All> {
+        ALL.with(|newest| newest.of(&self.scene.config().scenario(), All::of))
     }
 
     pub fn session(&self) -> &Session<CapConfig> {
@@ -65,6 +68,7 @@ impl CapVisit {
 }
 
 thread_local! {
+    static SHOWN: Newest<CapConfig, CapRun> = const { Newest::none() };
     static ALL: Newest<CapConfig, All> = const { Newest::none() };
 }
 
@@ -125,7 +129,7 @@ fn meant(shown: &CapVisit) -> Html {
 }
 
 fn marked(shown: &CapVisit) -> Html {
-    let all = shown.all.clone();
+    let all = shown.all();
     challenges(&shown.scene, &SEARCH, move |scene, name, value| condition(name, value, scene.config(), &all))
 }
 

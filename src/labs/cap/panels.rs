@@ -31,7 +31,7 @@ pub fn ca(shown: &CapVisit) -> Html {
         config.script.steps = parse_steps(&config.story.steps(config.nodes)).0;
     });
     let buttons = html! { <p class="actions">{ button(words::ASK_FOR_CA, ask) }{ button(words::CUT_CA, cut) }</p> };
-    panel("ca", words::CA, vec![hint(words::CA_HINT), buttons, status(words::ca(&shown.all.ca))])
+    panel("ca", words::CA, vec![hint(words::CA_HINT), buttons, status(words::ca(&shown.all().ca))])
 }
 
 /// A button's action: another configuration, seen from its start to its end.
@@ -74,7 +74,7 @@ pub fn delay(shown: &CapVisit) -> Html {
         vec![
             hint(words::DELAY_HINT),
             slider(field, &shown.session().drag, on_slide),
-            status(words::delay(&shown.session().config, &shown.all)),
+            status(words::delay(&shown.session().config, &shown.all())),
             html! { <p class="actions">{ button(words::SLOW_DOWN, slow) }</p> },
         ],
     )
@@ -82,7 +82,8 @@ pub fn delay(shown: &CapVisit) -> Html {
 
 /// What an answer costs while nothing is cut.
 pub fn pacelc(shown: &CapVisit) -> Html {
-    let (cp, ap) = &shown.all.calm;
+    let all = shown.all();
+    let (cp, ap) = &all.calm;
     let line = |name: &'static str, of: fn(&Account) -> String| row(name, vec![of(&cp.account), of(&ap.account)]);
     let mut rows = vec![line(words::MEDIAN, labels::median), line(words::SLOWEST, labels::slowest)];
     if let Some((cp, ap)) = exact(&shown.session().config) {
@@ -96,7 +97,7 @@ pub fn pacelc(shown: &CapVisit) -> Html {
 pub fn levels(shown: &CapVisit) -> Html {
     use faultline_model::checks::Property;
     let line = |side: &Side| {
-        let run = shown.all.side(*side);
+        let run = shown.all().side(*side);
         let counts = [
             run.account.n_violations(Property::NoStaleRead).to_string(),
             labels::answered(&run.account),
@@ -120,7 +121,7 @@ pub fn levels(shown: &CapVisit) -> Html {
 
 /// The three words as people use them, as the theorem does, and as the runs bear them out.
 pub fn definitions(shown: &CapVisit) -> Html {
-    let (cp, ap) = (words::shown(&shown.all.cp), words::shown(&shown.all.ap));
+    let (cp, ap) = (words::shown(&shown.all().cp), words::shown(&shown.all().ap));
     let line = |((words, cp), ap): ((&[&'static str; 3], String), String)| {
         row(words[0], vec![words[1].to_owned(), words[2].to_owned(), cp, ap])
     };
@@ -131,7 +132,7 @@ pub fn definitions(shown: &CapVisit) -> Html {
         words::DEFINITIONS,
         vec![
             table(words::DEFINITIONS, &columns, rows),
-            paragraph(format!("CP: {}. AP: {}.", words::kept(&shown.all.cp), words::kept(&shown.all.ap))),
+            paragraph(format!("CP: {}. AP: {}.", words::kept(&shown.all().cp), words::kept(&shown.all().ap))),
             hint(words::DEFINITIONS_HINT),
         ],
     )

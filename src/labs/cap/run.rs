@@ -10,7 +10,7 @@ use faultline_model::step::Action;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Fate;
 
-use super::settings::{CapConfig, Show, Side};
+use super::settings::{CapConfig, Side};
 use crate::experiment::account::Account;
 use crate::experiment::conflicts::Carries;
 use crate::experiment::{Experiment, fingerprint, held_at};
@@ -77,11 +77,6 @@ impl All {
             weak: SideRun::of(config, Side::Weak),
             calm: (SideRun::of(&calm, Side::Cp), SideRun::of(&calm, Side::Ap)),
         }
-    }
-
-    /// Those that are shown.
-    pub fn shown(&self, show: Show) -> CapRun {
-        CapRun { sides: show.sides().iter().map(|side| self.side(*side)).collect() }
     }
 
     /// One of them; the levels are other names.
@@ -251,7 +246,8 @@ mod tests {
     #[test]
     fn the_levels_are_the_same_systems_by_other_names() {
         let config = config("side=levels");
-        let (own, shown) = (CapRun::of(&config), All::of(&config).shown(config.show));
+        let (own, all) = (CapRun::of(&config), All::of(&config));
+        let shown = CapRun { sides: config.show.sides().iter().map(|side| all.side(*side)).collect() };
         assert_eq!(own.fingerprint(), shown.fingerprint());
         let names = |run: &CapRun| run.sides.iter().map(|side| side.side).collect::<Vec<_>>();
         assert_eq!(names(&own), [Side::Weak, Side::Eventual, Side::Strong]);

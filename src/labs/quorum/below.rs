@@ -77,7 +77,7 @@ struct Figures {
 /// settings.
 #[component]
 fn Drawers(DrawersProps { scene }: &DrawersProps) -> Html {
-    let sampled = use_samples(scene.config());
+    let sampled = use_samples(scene.config(), scene.frame.open.is_some());
     let stamp = use_mut_ref(String::new);
     if sampled.is_settled || stamp.borrow().is_empty() {
         *stamp.borrow_mut() = format!("{} {}", scene.session.stamp(), sampled.evaluated.is_some());

@@ -26,20 +26,22 @@ pub struct Sampled {
     pub is_settled: bool,
 }
 
-/// What is sampled of this configuration, once it is drawn. Other sizes are drawn ahead, so that sliders find them.
+/// What is sampled of this configuration, once it is drawn. While somebody looks at the figures, larger
+/// sizes are drawn ahead, so that sliders find them.
 #[hook]
-pub fn use_samples(config: &QuorumConfig) -> Sampled {
+pub fn use_samples(config: &QuorumConfig, is_looked_at: bool) -> Sampled {
     let n_news = use_state(|| 0_u32);
     let timer = use_mut_ref(|| None::<Timeout>);
     let news = use_memo((), |()| Cell::new(0));
     {
         let (config, n_news, timer) = (config.clone(), n_news.setter(), timer.clone());
-        use_effect_with((config.latency, config.script.seed), move |_| {
+        let n_largest = if is_looked_at { N_MAX } else { config.n };
+        use_effect_with((config.latency, config.script.seed, config.n, n_largest), move |_| {
             let on_news = Rc::new(move || {
                 news.set(news.get() + 1);
                 n_news.set(news.get());
             });
-            draw(config.n..=N_MAX, config, on_news, &timer);
+            draw(config.n..=n_largest, config, on_news, &timer);
             move || *timer.borrow_mut() = None
         });
     }
@@ -72,7 +74,7 @@ fn draw(
         if is_drawn {
             on_news();
         }
-        let left = if is_drawn { sizes } else { n..=N_MAX };
+        let left = if is_drawn { sizes } else { n..=*sizes.end() };
         draw(left, of_size, on_news, &next);
     }));
 }

@@ -85,6 +85,26 @@ pub fn saves_data() -> bool {
     connection.and_then(|connection| get(&connection, "saveData")).is_some_and(|saves| saves.is_truthy())
 }
 
+/// Ends once what has just begun on the page has had some frames, and the browser has nothing else to do.
+#[cfg(feature = "split")]
+pub async fn idle() {
+    /// How long those frames take, and how long a busy browser is waited for after them, in milliseconds.
+    const FRAMES_MS: u32 = 100;
+    const PATIENCE_MS: u32 = 500;
+    let idle = js_sys::Promise::new(&mut |resolve, _| {
+        let ask = move || {
+            let options = web_sys::IdleRequestOptions::new();
+            options.set_timeout(PATIENCE_MS);
+            // Safari does not say when it is idle.
+            if window().is_none_or(|window| window.request_idle_callback_with_options(&resolve, &options).is_err()) {
+                let _ = resolve.call0(&JsValue::NULL);
+            }
+        };
+        Timeout::new(FRAMES_MS, ask).forget();
+    });
+    let _ = JsFuture::from(idle).await;
+}
+
 /// Changes the address of the current entry.
 pub fn replace_address(address: &str) {
     if let Some(history) = window().and_then(|window| window.history().ok()) {

@@ -1,7 +1,7 @@
 //! What stands below a lab's picture: a part of the program of its own.
 //!
 //! A lab's page starts with the picture and what is chosen most. Everything below it (diagrams, figures, texts,
-//! goals) is as much code again, so it is fetched once the picture can be used.
+//! goals) is as much code again, so it is fetched once the picture plays and the browser has time for it.
 //!
 //! ```text
 //! later! { static BELOW: Scene<QuorumConfig> = quorum_below::quorum_panels(below::panels); }
@@ -100,6 +100,15 @@ impl<T> Coming<T> {
             None => nothing(),
         }
     }
+
+    /// The same for a part that the reader waits for: until it is there, the page says so.
+    pub fn awaited(&self, shown: &T) -> Html {
+        #[cfg(feature = "split")]
+        if self.view.is_none() {
+            return self.loading.view();
+        }
+        self.of(shown)
+    }
 }
 
 /// Whether such parts are left out.
@@ -120,10 +129,34 @@ pub fn use_later<T: 'static>(later: &'static Later<T>) -> Coming<T> {
     Coming { view: (!IS_LEFT_OUT.load(Ordering::Relaxed)).then_some(later.view) }
 }
 
-/// Fetches a part once the rest of the page stands.
+/// Fetches a part once the rest of the page stands, and the browser has time for it.
 #[cfg(feature = "split")]
 #[hook]
 pub fn use_later<T: 'static>(later: &'static Later<T>) -> Coming<T> {
+    let fetch = later.fetch;
+    let loading = use_fetching((), later.here.get().is_some(), move || once_idle(fetch));
+    Coming { view: later.here.get().copied(), loading }
+}
+
+#[cfg(feature = "split")]
+fn once_idle(fetch: fn() -> Fetching) -> Fetching {
+    Box::pin(async move {
+        crate::browser::idle().await;
+        fetch().await
+    })
+}
+
+/// A part that is there at once.
+#[cfg(not(feature = "split"))]
+#[hook]
+pub fn use_wanted<T: 'static>(later: &'static Later<T>) -> Coming<T> {
+    use_later(later)
+}
+
+/// Fetches a part that the reader has asked for, at once.
+#[cfg(feature = "split")]
+#[hook]
+pub fn use_wanted<T: 'static>(later: &'static Later<T>) -> Coming<T> {
     let loading = use_fetching((), later.here.get().is_some(), later.fetch);
     Coming { view: later.here.get().copied(), loading }
 }

@@ -21,7 +21,7 @@ pub use self::words::told;
 use super::scene::{Scene, System};
 use super::script::Scripted;
 use super::stage::{ranked, verdict_lines};
-use crate::kit::later::{Later, use_later};
+use crate::kit::later::{Later, use_wanted};
 use crate::ui::panel::changing;
 use crate::ui::verdicts::folded_with;
 
@@ -159,7 +159,7 @@ impl<C: Scripted> PartialEq for FetchedProps<C> {
 /// Fetches what searches, and lets it.
 #[component]
 fn Fetched<C: Scripted + 'static>(FetchedProps { scene, search, system, property }: &FetchedProps<C>) -> Html {
-    use_later(search).of(&Quest { scene: scene.clone(), system: *system, property: *property })
+    use_wanted(search).of(&Quest { scene: scene.clone(), system: *system, property: *property })
 }
 
 #[cfg(test)]

@@ -43,7 +43,7 @@ pub fn use_run<C: Scripted>(living: &'static Later<Session<C>>, stage: fn(Sessio
     let session = use_session::<C>();
     let living = use_ahead(living, session.config.script().live.until.is_some());
     match session.config.script().live.until {
-        Some(_) => living.of(&session),
+        Some(_) => living.awaited(&session),
         None => stage(session),
     }
 }
@@ -233,14 +233,9 @@ impl<C: Scripted> Scene<C> {
 
     /// A part that depends on the runs and not on the playhead.
     pub fn still(&self, name: &str, view: impl Fn(&Scene<C>) -> Html + 'static) -> Html {
-        let stamp = format!("{name}?{} {:?}", self.stamp(), self.session.marked.get());
+        let (has_lessons, is_narrow) = (content::lessons(C::LAB).is_some(), self.frame.room.is_narrow);
+        let stamp = format!("{name}?{} {has_lessons} {is_narrow}", self.session.stamp());
         let scene = self.clone();
         html! { <Still {stamp} view={Callback::from(move |()| view(&scene))} /> }
-    }
-
-    /// Names all that a part depends on, besides the playhead.
-    fn stamp(&self) -> String {
-        let has_lessons = content::lessons(C::LAB).is_some();
-        format!("{} {} {has_lessons}", self.config().timeless().to_query(), self.frame.room.is_narrow)
     }
 }

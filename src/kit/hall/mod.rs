@@ -16,7 +16,7 @@ use yew::prelude::*;
 
 pub use self::telling::Telling;
 pub use self::votes::Votes;
-use super::later::{later, use_later};
+use super::later::{later, use_wanted};
 use crate::browser;
 use crate::site::{Site, use_site};
 use crate::ui::panel::{changing, nothing};
@@ -44,7 +44,7 @@ impl PartialEq for TellingProps {
 /// A story, or a run of the lecturer's own, on the screen of a hall.
 #[component]
 pub fn Screen(props: &TellingProps) -> Html {
-    let telling = use_later(&TELLING);
+    let telling = use_wanted(&TELLING);
     // Remotes that send a space, and people who go by keyboard, begin at the button that leads on.
     use_effect(|| browser::focus_if_idle("[data-hall=next]:not([hidden])"));
     telling.of(&props.telling)

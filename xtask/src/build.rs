@@ -189,8 +189,11 @@ fn template(kind: Kind) -> Result<String> {
     let lines = page.split_inclusive('\n').filter(|line| !is_out(line));
     let page = lines.collect::<String>().replace("=\"/", "=\"./");
     let (glue, main) = (program::GLUE, program::MAIN);
+    // The glue imports what fetches the parts: a browser would ask for that a round trip later.
+    let scripts = [glue].into_iter().chain(kind.is_split().then_some(program::PART_LOADER));
+    let scripts: String = scripts.map(|path| format!("<link rel=\"modulepreload\" href=\"./{path}\">")).collect();
     let start = format!(
-        "<link rel=\"modulepreload\" href=\"./{glue}\">\
+        "{scripts}\
          <link rel=\"preload\" href=\"./{main}\" as=\"fetch\" type=\"application/wasm\" crossorigin>\
          <script type=\"module\" src=\"./static/boot.js\" data-js=\"./{glue}\" data-wasm=\"./{main}\" \
          data-wasm-bytes=\"0\"></script></head>"

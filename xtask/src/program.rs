@@ -22,6 +22,8 @@ use std::{
 pub const FOLDER: &str = "program/";
 /// The glue, which starts the program.
 pub const GLUE: &str = "program/faultline.js";
+/// What fetches the parts of a program that is cut.
+pub const PART_LOADER: &str = "program/__wasm_split.js";
 /// The main module.
 pub const MAIN: &str = "program/faultline_bg.wasm";
 /// The folder in it of the program that runs what readers write, beside one page alone.

@@ -8,30 +8,40 @@ import { initSync } from "./faultline.js";
 
 const FILES = {};
 
-const loaded = new Map();
+/** Does something once for each file, and again only if it failed. */
+function once(work) {
+  const begun = new Map();
+  return (file) => {
+    if (!begun.has(file)) {
+      const working = work(file);
+      working.catch(() => begun.delete(file));
+      begun.set(file, working);
+    }
+    return begun.get(file);
+  };
+}
 
-async function load(file) {
+const compile = once(async (file) => {
   const answer = await fetch(new URL(file, import.meta.url));
   if (!answer.ok) throw new Error(`${file}: status ${answer.status}`);
   const unpacked = answer.body.pipeThrough(new DecompressionStream("gzip"));
   // Compiled while it arrives, whatever type the host gives it.
-  const module = new Response(unpacked, { headers: { "content-type": "application/wasm" } });
-  await WebAssembly.instantiateStreaming(module, { __wasm_split: initSync(undefined, undefined) });
-}
+  return WebAssembly.compileStreaming(new Response(unpacked, { headers: { "content-type": "application/wasm" } }));
+});
 
-/** A file is fetched once; one that did not arrive is fetched again when it is asked for again. */
-function loadOnce(file) {
-  if (!loaded.has(file)) {
-    const loading = load(file);
-    loading.catch(() => loaded.delete(file));
-    loaded.set(file, loading);
-  }
-  return loaded.get(file);
+const load = once(async (file) => {
+  await WebAssembly.instantiate(await compile(file), { __wasm_split: initSync(undefined, undefined) });
+});
+
+// A page names the files that the program will ask for first. They need not wait for the main module.
+for (const { href } of document.querySelectorAll("link[rel=preload]")) {
+  const file = href.slice(href.lastIndexOf("/") + 1);
+  if (file.endsWith(".bin") && href.includes("/program-")) compile(`./${file}`);
 }
 
 /** The program asks for a part and is called back when it is there, or has failed. */
 const part = (name) => async (callback, data) => {
-  const outcome = await Promise.all(FILES[name].map(loadOnce)).then(
+  const outcome = await Promise.all(FILES[name].map(load)).then(
     () => true,
     (error) => (console.error(error), false),
   );

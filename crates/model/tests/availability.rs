@@ -1,12 +1,8 @@
 //! The closed form against published figures, exact rationals, an independent decision diagram, and itself.
 
-#[allow(dead_code)]
-mod common;
-
 use std::collections::BTreeMap;
 
 use biodivine_lib_bdd::{Bdd, BddPointer, BddVariable, BddVariableSet, BddVariableSetBuilder};
-use common::name;
 use faultline_model::decimal::Decimal;
 use faultline_model::diagram::{Block, Diagram, Spec};
 use faultline_model::maths::availability::{CommonCause, ReplicasNeeded, evaluate, replicas_for_target};
@@ -14,6 +10,8 @@ use faultline_model::maths::chance::{Chance, format_percent};
 use faultline_model::maths::rhythm::{at_repair_time, outages_per_year, reliability, same_availability};
 use faultline_model::tick::{Period, Tick};
 use proptest::prelude::*;
+
+use crate::common::{self, name};
 
 fn diagram(text: &str) -> Diagram {
     text.parse().expect(text)

@@ -1,12 +1,10 @@
 //! Edits: what each does, what it selects then, what it refuses with which words, and that the tree stays in normal
 //! form.
 
-#[allow(dead_code)]
-mod common;
-
-use common::name;
 use faultline_model::diagram::{Block, BlockKind, BlockPath, Diagram, Edit, Part, Toward};
 use proptest::prelude::*;
+
+use crate::common::{self, name};
 
 /// The text after an edit and, after ` @ `, the selected block; or the reason of the refusal.
 fn check(before: &str, edit: Edit, expect: &str) {

@@ -1,8 +1,6 @@
 //! Multi-leader replication as its users see it: how long a write takes, which writes are lost, and where no conflict
 //! can arise.
 
-mod support;
-
 use expect_test::expect;
 use faultline_model::checks::{Past, acked_write_lost, converged};
 use faultline_model::ids::OpId;
@@ -10,8 +8,9 @@ use faultline_model::protocols::multi_leader::{Loss, Note, losses};
 use faultline_model::step::ms;
 use faultline_model::version::Order;
 use proptest::prelude::*;
-use support::chance::{self, Kind, chances};
-use support::{Cluster, Left, Rest, parse};
+
+use crate::support::chance::{self, Kind, chances};
+use crate::support::{Cluster, Left, Rest, parse};
 
 fn run(scenario: &str) -> Left {
     let (cluster, setup) = parse(scenario);

@@ -1,11 +1,10 @@
 //! The notation: what is read and written, what is refused with which words and where, and that nothing makes it panic.
 
-#[allow(dead_code)]
-mod common;
-
 use expect_test::{Expect, expect};
 use faultline_model::diagram::{Diagram, Spec};
 use proptest::prelude::*;
+
+use crate::common;
 
 /// The canonical text of an input; where it is refused, the place and the reason.
 fn check(input: &str, expect: Expect) {

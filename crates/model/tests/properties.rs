@@ -1,7 +1,5 @@
 //! What holds in every run, whatever the protocol and whatever goes wrong.
 
-mod support;
-
 use std::collections::BTreeMap;
 
 use faultline_model::checks::{Past, acked_write_lost, linearizable};
@@ -16,9 +14,10 @@ use faultline_model::trace::{Event, EventKind, Fate, Journey, Recording};
 use faultline_model::world;
 use proptest::collection::vec;
 use proptest::prelude::*;
-use support::chance::{self, Chance, Kind, chances};
-use support::linear::is_linearizable;
-use support::{Cluster, Left, Part, Ran, Rest, parse};
+
+use crate::support::chance::{self, Chance, Kind, chances};
+use crate::support::linear::is_linearizable;
+use crate::support::{Cluster, Left, Part, Ran, Rest, parse};
 
 fn run(scenario: &Chance) -> Ran {
     part(scenario, Part::Whole)

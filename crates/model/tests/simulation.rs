@@ -1,8 +1,5 @@
 //! Simulated years: that they repeat, agree with the closed form, and disturb each other in nothing.
 
-#[allow(dead_code)]
-mod common;
-
 use expect_test::{Expect, expect};
 use faultline_model::diagram::Diagram;
 use faultline_model::maths::availability::{CommonCause, evaluate};
@@ -11,6 +8,8 @@ use faultline_model::maths::interval::Interval;
 use faultline_model::maths::outages::{BARS_MAX, Bars, Settings, Simulation, YEARS_MAX, simulate};
 use faultline_model::tick::Tick;
 use proptest::prelude::*;
+
+use crate::common;
 
 fn diagram(text: &str) -> Diagram {
     text.parse().expect(text)

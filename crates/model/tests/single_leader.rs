@@ -1,7 +1,5 @@
 //! Single-leader replication: what each setting promises whatever goes wrong, and what no setting without it keeps.
 
-mod support;
-
 use faultline_model::checks::{Past, Verdict, consistent_prefix, monotonic_reads, read_your_writes};
 use faultline_model::explore::{Explored, Faults, Scope, State, explore};
 use faultline_model::history::Operation;
@@ -13,9 +11,10 @@ use faultline_model::world::{Run, run};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
-use support::chance::{self, Chance, Kind, chances};
-use support::linear::is_linearizable;
-use support::{Cluster, parse};
+
+use crate::support::chance::{self, Chance, Kind, chances};
+use crate::support::linear::is_linearizable;
+use crate::support::{Cluster, parse};
 
 /// What mends everything, after all other steps.
 const MENDED: &[&str] = &[

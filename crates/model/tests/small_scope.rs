@@ -1,7 +1,5 @@
 //! Small clusters in every order of arrival: what holds in all states that they can reach, and what in some does not.
 
-mod support;
-
 use std::cell::Cell;
 use std::collections::BTreeSet;
 
@@ -14,7 +12,8 @@ use faultline_model::protocols::leaderless::{Leaderless, Repair};
 use faultline_model::protocols::multi_leader::{Conflicts, MultiLeader, Topology};
 use faultline_model::step::{Action, Ask, Step};
 use faultline_model::tick::Tick;
-use support::linear::is_linearizable;
+
+use crate::support::linear::is_linearizable;
 
 const CONSENSUS: Consensus = Consensus { timeout: Tick(50_000), retry_pause_max: Tick(10_000), n_tries_max: 9 };
 

@@ -2,12 +2,11 @@
 //!
 //! To add one: write the scenario into a file, name it below, run with `UPDATE_EXPECT=1`, and read what it says.
 
-mod support;
-
 use std::path::PathBuf;
 
 use expect_test::expect_file;
-use support::{Story, parse};
+
+use crate::support::{Story, parse};
 
 /// What parts a scenario from its story.
 const RULE: &str = "---\n";

@@ -1,13 +1,12 @@
 //! The world around a protocol: whom clients ask, where replicas stand, and who led when.
 
-mod support;
-
 use expect_test::{Expect, expect};
 use faultline_model::reign::{Reign, reigns, without_able_leader, without_leader};
 use faultline_model::step::ms;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
-use support::{Part, parse};
+
+use crate::support::{Part, parse};
 
 fn told(text: &str) -> Box<dyn Recording> {
     let (cluster, setup) = parse(text);

@@ -8,8 +8,6 @@
 //! 1 write c0 r0 x=1
 //! ```
 
-#![allow(dead_code, reason = "each test file uses its part")]
-
 pub mod chance;
 pub mod linear;
 

@@ -6,7 +6,8 @@
 //! ```
 //!
 //! Both take the site of `dist/`, which has just been built and tested. They compile without optimising and into the
-//! common build folder, where most of what they need lies already.
+//! common build folder, where most of what they need lies already. Installing is apart from using, so that it can be
+//! done beside other tests.
 
 use crate::{build, shell, site, test};
 use anyhow::{Context, Result, ensure};
@@ -23,16 +24,27 @@ const TESTS: [&str; 3] = ["test", "quorum-lab", "--project=desktop"];
 const REPORT: [&str; 3] = ["report", "quorum", "r=1&do=0 write c0 x=1;30 read c1 x"];
 const TOLD: &str = "c1 read x: 1";
 
-/// Installs from the address of a repository, and uses what came of it.
-pub fn from_repository() -> Result<()> {
+/// The packages that are optimised even in a development build, which an installed program of the tests can do without.
+const OPTIMISED: [&str; 2] = ["faultline-model", "faultline-script"];
+
+/// A program that cargo has installed.
+pub struct Installed {
+    /// From what, for messages.
+    from: &'static str,
+    /// The folder with its `bin`.
+    root: PathBuf,
+}
+
+/// Installs from the address of a repository.
+pub fn from_repository() -> Result<Installed> {
     let (source, commit) = repository()?;
     let url = format!("file://{}", source.display());
     // Cargo takes a package for unchanged as long as its address is, and a commit is part of that.
-    check("a git address", &["--git", &url, "--rev", &commit, "faultline"])
+    install("a git address", &["--git", &url, "--rev", &commit, "faultline"])
 }
 
 /// The same from an archive of the source.
-pub fn from_archive() -> Result<()> {
+pub fn from_archive() -> Result<Installed> {
     let (source, _) = repository()?;
     // Cargo looks for a workspace in all folders above, so the archive is unpacked where none is.
     let elsewhere = std::env::temp_dir().join(format!("faultline-package-{}", std::process::id()));
@@ -40,14 +52,14 @@ pub fn from_archive() -> Result<()> {
     let archive = source.with_extension("tar");
     git(&source, &["archive", "--output", &archive.to_string_lossy(), "HEAD"])?;
     unpack(&archive, &elsewhere)?;
-    let checked = check("a source archive", &["--path", &elsewhere.to_string_lossy()]);
+    let installed = install("a source archive", &["--path", &elsewhere.to_string_lossy()]);
     fs::remove_dir_all(&elsewhere).with_context(|| format!("cannot remove {}", elsewhere.display()))?;
-    checked
+    installed
 }
 
 /// Makes a repository with the source as it stands, whether it is committed or not; gives its folder and its commit.
 fn repository() -> Result<(PathBuf, String)> {
-    const LEFT_OUT: [&str; 5] = ["./target", "./dist", "./.tools", "./.git", "node_modules"];
+    const LEFT_OUT: [&str; 6] = ["./target", "./dist", "./.tools", "./.git", "node_modules", "test-results"];
     println!("making a repository of the source");
     let folder = &shell::target().join("install/source");
     build::empty(folder)?;
@@ -80,22 +92,27 @@ fn compiled() -> BTreeSet<PathBuf> {
     own.map(|entry| entry.path()).collect()
 }
 
-/// Installs from what the words say, and uses the only program that came.
-fn check(from: &str, words: &[&str]) -> Result<()> {
+/// Installs from what the words say.
+fn install(from: &'static str, words: &[&str]) -> Result<Installed> {
     let work = shell::target().join("install");
     let root = work.join("installed");
     build::empty(&root)?;
     println!("installing from {from}");
     let before = compiled();
-    let mut cargo = shell::cargo();
+    let mut cargo = shell::patient_cargo();
     cargo.args(["install", "--locked", "--debug"]).args(words).arg("--root").arg(&root).current_dir(&work);
+    cargo.args(OPTIMISED.map(|package| format!("--config=profile.dev.package.{package}.opt-level=0")));
     cargo.env("CARGO_TARGET_DIR", shell::target()).env("FAULTLINE_SITE", crate::root().join("dist"));
     let installed = shell::run_quietly(&mut cargo, &format!("installing from {from}"), "install");
     // Of no use to another commit, and hundreds of megabytes.
     for path in compiled().difference(&before) {
         let _ = if path.is_dir() { fs::remove_dir_all(path) } else { fs::remove_file(path) };
     }
-    installed?;
+    installed.map(|()| Installed { from, root })
+}
+
+/// Uses the only program that came.
+pub fn check(Installed { from, root }: Installed) -> Result<()> {
     let programs = site::files(&root.join("bin"))?;
     ensure!(programs.iter().eq(["faultline"]), "{from} gives {programs:?}, not only `faultline`");
 

@@ -34,6 +34,14 @@ pub fn cargo() -> Command {
     command(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
 }
 
+/// Cargo with the lowest priority: it gets the time of the processor that other programs leave.
+pub fn patient_cargo() -> Command {
+    let Some(nice) = find("nice") else { return cargo() };
+    let mut patient = command(nice);
+    patient.args(["-n", "19"]).arg(cargo().get_program());
+    patient
+}
+
 /// Where cargo puts what it compiles.
 pub fn target() -> PathBuf {
     env::var_os("CARGO_TARGET_DIR").map_or_else(|| crate::root().join("target"), PathBuf::from)

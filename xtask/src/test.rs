@@ -4,17 +4,19 @@
 //! lint      format, clippy natively and for wasm32
 //! native    cargo test of the whole workspace
 //! e2e       release build, then Playwright on dist/ below a nested folder of Python's web server
-//! browser   the app's wasm tests in headless Chromium, before those of the site
+//! browser   the app's wasm tests in headless Chromium
 //! install   the program with the site of dist/ inside, as cargo installs it from a repository
 //! archive   the same from a packaged source archive; only where it is asked for, before a release
 //! ```
 //!
 //! A release of the program keeps one core busy for minutes. So where all is tested it is made beside the first steps,
 //! with the tools that come after them, and the pages are written by the programs that the native tests have compiled.
+//! The tests of the site often wait for a story to play: what the last steps need is compiled in those pauses.
 
 use crate::{
     build::{self, Kind, Plan},
-    bundler, install,
+    bundler,
+    install::{self, Installed},
     setup::{self, Tool},
     shell, site,
 };
@@ -30,6 +32,10 @@ use std::{
 
 /// Where the end-to-end tests put the site below the server's root: some folder that nothing may depend on.
 const NESTED: &str = "a/nested/folder";
+
+/// What cargo is told for the wasm tests. Without default features, as the site has it: texts are fetched.
+const WASM_TESTS: &str =
+    "test --package faultline --test browser --target wasm32-unknown-unknown --no-default-features";
 
 /// Flags that headless Chromium needs; as superuser also `--no-sandbox`.
 const CHROMIUM_FLAGS: &[&str] = &[
@@ -103,6 +109,10 @@ struct Run<'a> {
     options: &'a Options,
     /// The release of the program, if it is made beside the first steps.
     program: Option<JoinHandle<Result<Program>>>,
+    /// What the last steps need, if it is compiled beside the tests of the site.
+    last: Option<JoinHandle<Result<Installed>>>,
+    /// The program that was installed there.
+    installed: Option<Installed>,
 }
 
 /// A program that is made: its parts, and how long that took.
@@ -137,14 +147,14 @@ const STEPS: &[Step] = &[
     },
     Step { name: "release build", group: Group::E2e, needs: setup::BUILD, run: release_build },
     Step { name: "sizes", group: Group::E2e, needs: &[], run: |_| build::check_sizes(&crate::root().join("dist")) },
-    Step { name: "wasm tests in Chromium", group: Group::Browser, needs: setup::BROWSER, run: |_| browser_tests() },
     Step { name: "end-to-end tests in Chromium", group: Group::E2e, needs: setup::SITE, run: end_to_end },
-    Step { name: "installed program", group: Group::Install, needs: setup::SITE, run: |_| install::from_repository() },
+    Step { name: "wasm tests in Chromium", group: Group::Browser, needs: setup::BROWSER, run: browser_tests },
+    Step { name: "installed program", group: Group::Install, needs: setup::SITE, run: installed_program },
     Step {
         name: "program from an archive",
         group: Group::Archive,
         needs: setup::SITE,
-        run: |_| install::from_archive(),
+        run: |_| install::check(install::from_archive()?),
     },
 ];
 
@@ -153,7 +163,7 @@ pub fn run(options: &Options) -> Result<()> {
     let start = Instant::now();
     let mut times: Vec<(&str, Duration)> = Vec::new();
     let is_beside = options.has(Group::Native) && options.has(Group::E2e) && !options.no_build;
-    let mut run = Run { options, program: None };
+    let mut run = Run { options, program: None, last: None, installed: None };
     if is_beside {
         // Before, because the steps beside it look for them, too.
         setup::ensure(setup::LINT)?;
@@ -169,9 +179,8 @@ pub fn run(options: &Options) -> Result<()> {
         Ok(())
     };
     let done = STEPS.iter().filter(|step| options.has(step.group)).try_for_each(&mut take);
-    if let Some(program) = run.program.take() {
-        shell::stop(program);
-    }
+    run.program.into_iter().for_each(shell::stop);
+    run.last.into_iter().for_each(shell::stop);
     done?;
     println!("\nall passed in {}", shell::duration(start.elapsed()));
     for (name, time) in times {
@@ -216,7 +225,20 @@ fn format_check() -> Result<()> {
     shell::run(&mut rustfmt, "the format check (mend it with `rustfmt`)")
 }
 
-fn browser_tests() -> Result<()> {
+/// Compiles the wasm tests and installs the program, with the time that other programs leave.
+fn compile_last() -> Result<Installed> {
+    shell::run(shell::patient_cargo().args(WASM_TESTS.split_whitespace()).arg("--no-run"), "compiling the wasm tests")?;
+    install::from_repository()
+}
+
+fn installed_program(run: &mut Run) -> Result<()> {
+    install::check(run.installed.take().map_or_else(install::from_repository, Ok)?)
+}
+
+fn browser_tests(run: &mut Run) -> Result<()> {
+    if let Some(last) = run.last.take() {
+        run.installed = Some(last.join().expect("a step fails without a panic")?);
+    }
     let (Some(browser), Some(driver)) = (setup::chromium(), setup::chromedriver()) else {
         bail!("Chromium and chromedriver are not there; run `cargo xtask setup`");
     };
@@ -227,9 +249,7 @@ fn browser_tests() -> Result<()> {
     let runner = format!("target.wasm32-unknown-unknown.runner = [{:?}]", bundler::path(bundler::RUN_TESTS)?);
     let mut cargo = shell::cargo();
     cargo
-        .args(["test", "--package", "faultline", "--test", "browser", "--target", "wasm32-unknown-unknown"])
-        // As the site has it: texts are fetched.
-        .arg("--no-default-features")
+        .args(WASM_TESTS.split_whitespace())
         .args(["--config", &runner])
         .env("CHROMEDRIVER", driver)
         .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", settings)
@@ -256,6 +276,10 @@ fn end_to_end(run: &mut Run) -> Result<()> {
     }
     let server_root = crate::root().join("target/site/e2e");
     copy(&dist, &server_root.join(NESTED))?;
+    if run.options.has(Group::Browser) && run.options.has(Group::Install) {
+        setup::ensure(setup::BROWSER)?;
+        run.last = Some(shell::beside(compile_last));
+    }
     let mut playwright = playwright(&["test"])?;
     playwright
         .args(&run.options.playwright)

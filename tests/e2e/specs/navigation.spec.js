@@ -52,6 +52,21 @@ function filesOf(part) {
   return script.match(new RegExp(`\\b${part}:\\[([^\\]]*)`))[1].match(/\w+\.bin/g);
 }
 
+test.describe("whoever saves no data", () => {
+  test.use({ savesData: false });
+
+  test("has the lab of a lesson before asking for it", async ({ page, complaints }) => {
+    complaints.allow(/ERR_FAILED|\.bin|Failed to fetch/); // what stands below the picture comes later
+    const missing = new Set([...filesOf("once"), "story-once.txt", "looks-once.css"]);
+    page.on("requestfinished", (request) => missing.delete(request.url().split("/").pop()));
+    await open(page, "topics/messaging/");
+    await expect.poll(() => [...missing], { timeout: 30_000 }).toEqual([]);
+    await page.route("**/*.bin", (route) => route.abort());
+    await page.getByRole("main").getByRole("link", { name: "Open the lab" }).first().click();
+    await expect(page.locator("#picture svg").first()).toBeVisible();
+  });
+});
+
 test("a part of the program that does not come is missed in words, and fetched when asked again", async ({
   page,
   complaints,

@@ -15,7 +15,7 @@ const test = base.extend({
     remove(folder);
   },
 });
-test.use({ serviceWorkers: "allow" });
+test.use({ serviceWorkers: "allow", savesData: false });
 test.slow(); // each stores a whole site, some of them twice
 
 // A first visit rests for a while before the site is kept. Nobody wants to wait for that here.

@@ -20,6 +20,12 @@ export const LAB = "labs/availability/";
  * exception, failed request or violation of the content security policy fails the test.
  */
 export const test = base.extend({
+  // A page fetches in advance what the next one needs, some hundred files. Only the tests of that wait for them.
+  savesData: [true, { option: true }],
+  context: async ({ context, savesData }, use) => {
+    if (savesData) await context.addInitScript(() => Object.defineProperty(navigator.connection, "saveData", { value: true }));
+    await use(context);
+  },
   complaints: [
     async ({ context }, use) => {
       const seen = [];

@@ -7,15 +7,17 @@
 //   node bench.mjs slide <name> <address>    from a step of the quorum lab's sliders to the next paint
 //   node bench.mjs timeout <name> <address>  the same for the slider of the CAP lab
 //   node bench.mjs control <name> <address>  the same for the first slider or list beside the picture of any lab
-//   node bench.mjs search <name> <address>   until a run is found that loses a write, and frames a second meanwhile
+//   node bench.mjs search <name> <address> <promise>
+//                                            until a run is found that breaks the promise, and frames a second meanwhile
+//   node bench.mjs trials <name> <address>   the same for Raft's thousand runs, once a rule is taken away
 //   node bench.mjs play <name> <address>     frames while the quorum lab plays a run: per second, share of late ones in
 //                                            percent, messages in flight
 //   node bench.mjs live <name> <address>     the quorum lab in which people go on: from a press on a server to the next
 //                                            paint, and frames as above
 //   node bench.mjs deck <name> <site>        a deck of 2,000 cards with 20 reviews each: until its list stands, until a
 //                                            question is asked, and the longest task meanwhile
-//   node bench.mjs beside <address> <other>  two pages by turns: until each can be used, and from a press of an arrow key
-//                                            on its first slider to the next paint
+//   node bench.mjs beside <site> <other>     the quorum lab in one folder and the page in another by turns: until each can
+//                                            be used, and from a press of an arrow key on its first slider to the next paint
 //   node bench.mjs frames <name> <folder>    a page of another site with six frames of the built site: until the first
 //                                            and until all can be used, and the bytes sent, together and each alone
 import { existsSync, readFileSync } from "node:fs";
@@ -40,7 +42,7 @@ const LATE_MS = 20;
 const SLOW_NETWORK = { offline: false, latency: 150, downloadThroughput: 2e5, uploadThroughput: 2e5 };
 /** What can be moved by arrow keys, in pages of any make. */
 const SLIDERS = "input[type=range], [role=slider], .ui-slider-handle";
-const [kind, name, target] = process.argv.slice(2);
+const [kind, name, target, promise] = process.argv.slice(2);
 
 const flags = ["--disable-gpu", "--disable-quic", "--disable-background-networking", "--disable-component-update"];
 if (process.getuid?.() === 0) flags.push("--no-sandbox");
@@ -111,9 +113,10 @@ function untilPainted() {
 }
 
 async function besides() {
+  const hosts = await Promise.all([name, target].map((folder) => serveCounting((path) => file(folder, path))));
   const pages = [
-    ["own", name],
-    ["other", target],
+    ["own", `${hosts[0].address}labs/quorum/`],
+    ["other", hosts[1].address],
   ];
   for (const [how, slowdown, isSlowNetwork] of [
     ["1x", 1, false],
@@ -148,6 +151,7 @@ async function besides() {
       if (steps[which].length > 0) console.log(`${which}-step-${how} ${median(steps[which])}`);
     }
   }
+  for (const { server } of hosts) server.close();
 }
 
 /** Follows a link of the page, or an address as Back does, until a lab with that heading has a button to play. */
@@ -346,18 +350,29 @@ async function control() {
   }
 }
 
+/** Presses something, and counts time and frames until an element is there. */
+async function pressAndWait(control, selector) {
+  const [ms, n] = await control.evaluate(async (control, selector) => {
+    const start = performance.now();
+    control.click();
+    let n = 0;
+    for (; !document.querySelector(selector); n += 1) await new Promise(requestAnimationFrame);
+    return [performance.now() - start, n];
+  }, selector);
+  console.log(`${name} ${ms}`);
+  console.log(`${name}-frames ${(1000 * n) / ms}`);
+}
+
 async function search() {
   const page = await settled(target);
   await page.click(".promises-line > summary");
-  await page.locator(".verdicts > li", { hasText: /write is lost|write was lost/ }).locator(".find").click();
-  const [ms, n] = await page.evaluate(async () => {
-    const start = performance.now();
-    let n = 0;
-    for (; !document.querySelector(".found-run li"); n += 1) await new Promise(requestAnimationFrame);
-    return [performance.now() - start, n];
-  });
-  console.log(`${name} ${ms}`);
-  console.log(`${name}-frames ${(1000 * n) / ms}`);
+  await pressAndWait(page.locator(".verdicts > li", { hasText: new RegExp(promise) }).locator(".find"), ".found-run li");
+}
+
+async function trials() {
+  const page = await settled(target);
+  await page.getByText("Nothing confirmed was lost").waitFor();
+  await pressAndWait(page.getByLabel("A crash doesn’t erase the vote"), ".trials-said.lost");
 }
 
 async function play() {
@@ -509,9 +524,12 @@ const FRAMES = [
 /** A server as those of static files are: compressed, and what has a hash in its name may be kept. It counts. */
 async function serveCounting(answer) {
   const sent = { bytes: 0 };
+  // Once for each file: the browser that is timed has the same processor.
+  const packed = new Map();
   const server = createServer((request, response) => {
-    const { status, kind, body, isKept } = answer(new URL(request.url, "http://any").pathname);
-    const bytes = gzipSync(body);
+    const path = new URL(request.url, "http://any").pathname;
+    const { status, kind, body, isKept } = answer(path);
+    const bytes = packed.get(path) ?? packed.set(path, gzipSync(body)).get(path);
     sent.bytes += bytes.length;
     const cache = isKept ? "public, max-age=31536000, immutable" : "no-cache";
     response.writeHead(status, { "content-type": kind, "content-encoding": "gzip", "cache-control": cache });
@@ -526,6 +544,7 @@ const KINDS = {
   ".js": "text/javascript",
   ".css": "text/css",
   ".wasm": "application/wasm",
+  ".svg": "image/svg+xml",
 };
 
 function file(folder, path) {
@@ -578,6 +597,6 @@ async function course6() {
   site.server.close();
 }
 
-const measures = { load, move, call, slide: slides, timeout: timeouts, control, search, play, live, beside: besides };
+const measures = { load, move, call, slide: slides, timeout: timeouts, control, search, trials, play, live, beside: besides };
 await { ...measures, frames: course6, deck: decks }[kind]();
 await browser.close();

@@ -48,7 +48,7 @@ pub fn run(other: Option<&Path>) -> Result<()> {
     build::run(build::Plan::new(build::Kind::Release))?;
     let dist = crate::root().join("dist");
     if let Some(other) = other {
-        println!("\n{}", table(&beside::rows(dist, other)?));
+        println!("\n{}", table(&beside::rows(&dist, other)?));
         return Ok(());
     }
     let empty = build_empty_app()?;

@@ -1,15 +1,12 @@
 //! The quorum lab beside a page of any make, by turns in one run: until each can be used, and from a step of its first
 //! slider to the next paint.
 //!
-//! A page can be used once it has loaded, our program has started, and the browser has nothing else to do.
+//! A page can be used once it has loaded, our program has started, and the browser has nothing else to do. Both are
+//! served as static hosts do, with gzip.
 
 use super::{Row, in_chromium};
-use crate::serve;
 use anyhow::{Context, Result};
-use std::{
-    collections::BTreeMap,
-    path::{Path, PathBuf},
-};
+use std::{collections::BTreeMap, path::Path};
 
 /// Under which conditions.
 const HOWS: [(&str, &str); 3] = [
@@ -19,10 +16,9 @@ const HOWS: [(&str, &str); 3] = [
 ];
 
 /// The site in `dist` beside the page in the folder `other`.
-pub fn rows(dist: PathBuf, other: &Path) -> Result<Vec<Row>> {
-    let own = serve::serve_folder(dist)?;
-    let other = serve::serve_folder(other.canonicalize().context("the other page has no folder")?)?;
-    compared(&in_chromium(&["beside", &format!("{own}labs/quorum/"), &other])?)
+pub fn rows(dist: &Path, other: &Path) -> Result<Vec<Row>> {
+    let other = other.canonicalize().context("the other page has no folder")?;
+    compared(&in_chromium(&["beside", &dist.to_string_lossy(), &other.to_string_lossy()])?)
 }
 
 fn compared(times: &BTreeMap<String, f64>) -> Result<Vec<Row>> {

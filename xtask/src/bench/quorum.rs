@@ -1,5 +1,5 @@
 //! How the labs feel in Chromium: from a step of a control to the next paint, frames while a run of the quorum lab
-//! plays, and how long the longest search takes.
+//! plays, and how long searches and long runs take.
 //!
 //! All trials are drawn before, as they are some seconds after the page was opened. Each is measured as it is and on a
 //! processor slowed four times.
@@ -16,9 +16,12 @@ const FRAMES_BUDGET: f64 = 60.0;
 /// How many messages should be in flight while frames are counted.
 const FLYING_AIM: f64 = 100.0;
 
-/// The settings under which the search finds figure 8 of the Raft paper, and how many seconds that may take.
-const FIGURE_8: &str = "labs/raft/?own=off&do=0+write+c0+r0+x%3D1";
-const FIGURE_8_BUDGET_S: f64 = 5.0;
+/// Work that a press begins: what it is, its lab, the promise of a search as a pattern, and its budget in seconds.
+const LONG: [(&str, &str, Option<&str>, f64); 3] = [
+    ("Raft lab: the search for figure 8", "raft/?own=off&do=0+write+c0+r0+x%3D1", Some("write (is|was) lost"), 5.0),
+    ("quorum lab: the search for a run that is not linearizable", "quorum/?do=", Some("Linearizable"), 0.5),
+    ("Raft lab: a thousand runs", "raft/?seed=1", None, 5.0),
+];
 
 /// Runs that go on: nine servers, and ten minutes of traffic.
 const LIVE: [(&str, &str); 2] =
@@ -52,17 +55,20 @@ pub fn rows(dist: PathBuf) -> Result<Vec<Row>> {
             rows.extend(step_rows(&format!("lab {lab}: its first control"), "control", &times)?);
         }
     }
-    rows.push(search_row(&in_chromium(&["search", "search", &format!("{site}{FIGURE_8}")])?)?);
+    for (what, lab, promise, budget_s) in LONG {
+        let (measure, address) = (promise.map_or("trials", |_| "search"), format!("{site}labs/{lab}"));
+        rows.push(long_row(what, budget_s, &in_chromium(&[measure, "long", &address, promise.unwrap_or_default()])?)?);
+    }
     Ok(rows)
 }
 
-fn search_row(numbers: &BTreeMap<String, f64>) -> Result<Row> {
-    let (seconds, frames) = (number(numbers, "search")? / 1_000.0, number(numbers, "search-frames")?);
+fn long_row(what: &str, budget_s: f64, numbers: &BTreeMap<String, f64>) -> Result<Row> {
+    let (seconds, frames) = (number(numbers, "long")? / 1_000.0, number(numbers, "long-frames")?);
     Ok(Row {
-        what: "Raft lab: the search for figure 8".into(),
-        value: format!("{seconds:.1} s, at {frames:.0} frames a second"),
-        against: format!("budget {FIGURE_8_BUDGET_S} s"),
-        ratio: seconds / FIGURE_8_BUDGET_S,
+        what: what.into(),
+        value: format!("{seconds:.2} s, at {frames:.0} frames a second"),
+        against: format!("budget {budget_s} s"),
+        ratio: seconds / budget_s,
     })
 }
 

@@ -4,6 +4,8 @@
 //! Ours is given the protocol as handlers of messages, and runs them. For stateright the same is written down as plain
 //! transitions of a few bytes, as its users would. Both go breadth first on one thread, and both must try as many
 //! transitions: otherwise the models differ, and the program says so.
+//!
+//! The two take turns, and the quickest turn of each counts: whatever else the machine does can only make one longer.
 
 mod copies;
 mod transitions;
@@ -22,41 +24,40 @@ use transitions::Transitions;
 
 /// How many steps the longest stories have.
 const N_STEPS: u8 = 8;
+/// How often each is measured.
+const N_TURNS: usize = 21;
 
 fn main() {
     let question = Question::new(Copies, Setup::default(), 3, Property::NoAckedWriteLost);
-    // All servers are named, since stateright knows none that are alike.
-    let scope = Scope { n_steps: N_STEPS - 5, n_late: 1, special: 0b111, ..question.scope };
-    let question = Question { scope, ..question };
-    // Short stories with late messages come first, and are taken off again.
-    let (short, short_ms) = tried(&question);
-    let (all, all_ms) = tried(&Question { long: Some(Long::new(Tick::MILLISECOND)), ..question });
-    let (ours, ours_ms) = (all - short, all_ms - short_ms);
-
-    let begun = Instant::now();
+    // Long stories alone. All servers are named, since stateright knows none that are alike.
+    let scope = Scope { n_steps: 0, n_long: N_STEPS, special: 0b111, ..question.scope };
+    let question = Question { scope, long: Some(Long::new(Tick::MILLISECOND)), ..question };
     let depth = usize::from(N_STEPS) + 1;
-    let checker = Transitions.checker().threads(1).target_max_depth(depth).spawn_bfs().join();
-    let theirs_ms = ms_since(begun);
+
+    let (mut ours_ms, mut theirs_ms) = (f64::MAX, f64::MAX);
+    let mut turn = || {
+        let answer = timed(&mut ours_ms, || job::run(Search::new(question.clone())));
+        (answer, timed(&mut theirs_ms, || Transitions.checker().threads(1).target_max_depth(depth).spawn_bfs().join()))
+    };
+    (1..N_TURNS).for_each(|_| drop(turn()));
+    let (answer, checker) = turn();
+    assert_eq!(answer.found, None);
     checker.assert_properties();
-    // It counts the beginning, too.
-    let theirs = checker.state_count() - 1;
+    // Both count the beginning, too.
+    let (ours, theirs) = (answer.n_runs as usize - 1, checker.state_count() - 1);
 
     println!("| | transitions | time | transitions in a second |\n|---|---:|---:|---:|");
     for (who, n, ms) in [("ours", ours, ours_ms), ("stateright", theirs, theirs_ms)] {
-        println!("| {who} | {n} | {ms:.0} ms | {:.0} k |", n as f64 / ms);
+        println!("| {who} | {n} | {ms:.1} ms | {:.0} k |", n as f64 / ms);
     }
     println!("{} different states", checker.unique_state_count());
     assert_eq!(ours, theirs, "the two models differ");
 }
 
-/// How many runs a search tries in vain, and how many milliseconds that takes.
-fn tried(question: &Question<Copies>) -> (usize, f64) {
+/// Does the work, and keeps its milliseconds if they are the fewest so far.
+fn timed<T>(best_ms: &mut f64, work: impl FnOnce() -> T) -> T {
     let begun = Instant::now();
-    let answer = job::run(Search::new(question.clone()));
-    assert_eq!(answer.found, None);
-    (answer.n_runs as usize, ms_since(begun))
-}
-
-fn ms_since(begun: Instant) -> f64 {
-    begun.elapsed().as_secs_f64() * 1e3
+    let done = work();
+    *best_ms = best_ms.min(begun.elapsed().as_secs_f64() * 1e3);
+    done
 }

@@ -40,6 +40,12 @@ pub struct Version {
 /// What is held under a key; in messages without copying.
 pub type Versions = Rc<[Version]>;
 
+/// No versions. All share one, since even an empty [`Rc`] is an allocation.
+pub(crate) fn none() -> Versions {
+    thread_local!(static NONE: Versions = Rc::from([]));
+    NONE.with(Rc::clone)
+}
+
 /// Their values as text: `7`, `1 and 2`, or `nothing`.
 pub struct Values<'a>(pub &'a [Version]);
 

@@ -43,7 +43,7 @@ enum Phase {
 impl Leaderless {
     pub(super) fn coordinate(&self, replica: &mut Replica, request: &Request, out: &mut Outbox<Self>) {
         let op = request.op;
-        let empty = Versions::from([]);
+        let empty = versions::none();
         replica.tasks.push(Task {
             request: request.clone(),
             phase: Phase::Fetching,

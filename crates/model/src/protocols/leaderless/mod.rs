@@ -136,7 +136,7 @@ impl Replica {
 
     fn versions(&self, key: Word) -> Versions {
         let held = self.data.iter().find(|(known, _)| *known == key);
-        held.map_or_else(|| Versions::from([]), |(_, versions)| versions.clone())
+        held.map_or_else(versions::none, |(_, versions)| versions.clone())
     }
 
     /// Takes in versions, and notes what is dropped; whether anything is new.
@@ -156,7 +156,7 @@ impl Replica {
         let at = match self.data.binary_search_by(|(known, _)| known.cmp(&key)) {
             Ok(at) => at,
             Err(at) => {
-                self.data.insert(at, (key, Versions::from([])));
+                self.data.insert(at, (key, versions::none()));
                 at
             }
         };

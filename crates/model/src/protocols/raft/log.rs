@@ -1,11 +1,14 @@
 //! The log of a server: what clients asked, in one order.
 
+use std::fmt;
+use std::rc::Rc;
+
 use crate::history::{Outcome, Seen, Value};
 use crate::ids::{OpId, Word};
 use crate::protocol::{Holding, Origin};
 
 /// A place in the log: what one operation asked and made.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Debug, PartialEq, Eq)]
 pub struct Entry {
     /// The term of the leader that made it.
     pub term: u16,
@@ -19,6 +22,19 @@ pub struct Entry {
     pub value: Option<Value>,
 }
 
+/// Without a call for the usual values: an entry is copied twice for each follower.
+impl Clone for Entry {
+    #[inline(always)]
+    fn clone(&self) -> Entry {
+        let value = match self.value {
+            None => None,
+            Some(Value::Number(number)) => Some(Value::Number(number)),
+            Some(ref value) => Some(value.clone()),
+        };
+        Entry { value, ..*self }
+    }
+}
+
 /// The end of a log, or of a part of it. The newer log is the greater: the term counts first, then the length.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub struct Spot {
@@ -28,58 +44,69 @@ pub struct Spot {
     pub index: u32,
 }
 
-#[derive(Clone, Debug, Default)]
-pub(super) struct Log(Vec<Entry>);
+#[derive(Default)]
+pub(super) struct Log {
+    entries: Vec<Entry>,
+    /// The end of the log as it was last sent. Most followers are sent the same, and so their messages share it.
+    sent: Option<Rc<[Entry]>>,
+}
 
 impl Log {
     pub fn entries(&self) -> &[Entry] {
-        &self.0
+        &self.entries
     }
 
     pub fn len(&self) -> u32 {
-        self.0.len() as u32
+        self.entries.len() as u32
     }
 
     /// The end of the first entries, up to an index; none if the log is shorter.
     pub fn spot(&self, index: u32) -> Option<Spot> {
         match index as usize {
             0 => Some(Spot::default()),
-            at => self.0.get(at - 1).map(|entry| Spot { term: entry.term, index }),
+            at => self.entries.get(at - 1).map(|entry| Spot { term: entry.term, index }),
         }
     }
 
     pub fn last(&self) -> Spot {
-        Spot { term: self.0.last().map_or(0, |entry| entry.term), index: self.len() }
+        Spot { term: self.entries.last().map_or(0, |entry| entry.term), index: self.len() }
     }
 
-    /// The entries from an index on.
-    pub fn from(&self, index: u32) -> &[Entry] {
-        self.0.get(index as usize - 1..).unwrap_or_default()
+    /// The entries from an index on, for a message.
+    pub fn share_from(&mut self, index: u32) -> Rc<[Entry]> {
+        let end = self.entries.get(index as usize - 1..).unwrap_or_default();
+        match &self.sent {
+            Some(sent) if sent.len() == end.len() => sent.clone(),
+            _ => self.sent.insert(end.into()).clone(),
+        }
     }
 
-    pub fn push(&mut self, entry: Entry) {
-        self.0.push(entry);
+    pub fn push(&mut self, entry: &Entry) {
+        self.sent = None;
+        self.entries.push(entry.clone());
     }
 
     /// Forgets all but the first entries, and returns the others.
     pub fn cut(&mut self, len: u32) -> Vec<Entry> {
-        self.0.split_off((len as usize).min(self.0.len()))
+        self.sent = None;
+        self.entries.split_off((len as usize).min(self.entries.len()))
     }
 
     /// Whether the operation is in the log, or a later one of the same client.
     pub fn is_beyond(&self, client: u8, op: OpId) -> bool {
-        self.0.iter().rev().find(|entry| entry.client == client).is_some_and(|entry| entry.op >= op)
+        self.entries.iter().rev().find(|entry| entry.client == client).is_some_and(|entry| entry.op >= op)
     }
 
     /// What a key holds after the first `len` entries.
     pub fn read(&self, key: Word, len: u32) -> Option<Seen> {
-        let entry = self.0[..len as usize].iter().rev().find(|entry| entry.key == key && entry.value.is_some())?;
+        let entry =
+            self.entries[..len as usize].iter().rev().find(|entry| entry.key == key && entry.value.is_some())?;
         Some(Seen { value: entry.value.clone()?, write: entry.op })
     }
 
     /// What the client of the entry with that index is told.
     pub fn outcome(&self, index: u32) -> Outcome {
-        let entry = &self.0[index as usize - 1];
+        let entry = &self.entries[index as usize - 1];
         let found = self.read(entry.key, index - 1).into_iter().collect();
         if entry.is_read || entry.value.is_some() { Outcome::Done(found) } else { Outcome::Declined(found) }
     }
@@ -87,7 +114,7 @@ impl Log {
     /// For each write, the one before it under the same key.
     pub fn origins(&self) -> Vec<Origin> {
         let is_change = |entry: &&Entry| entry.value.is_some();
-        let changes: Vec<&Entry> = self.0.iter().filter(is_change).collect();
+        let changes: Vec<&Entry> = self.entries.iter().filter(is_change).collect();
         let before = |at: usize| changes[..at].iter().rev().find(|entry| entry.key == changes[at].key);
         (0..changes.len()).map(|at| Origin::on(changes[at].op, before(at).map(|entry| entry.op))).collect()
     }
@@ -95,7 +122,7 @@ impl Log {
     /// What each key holds after all entries, by key.
     pub fn holdings(&self) -> Vec<Holding> {
         let mut held: Vec<Holding> = Vec::new();
-        for (before, entry) in self.0.iter().enumerate().rev() {
+        for (before, entry) in self.entries.iter().enumerate().rev() {
             let Some(value) = entry.value.clone() else { continue };
             if let Err(at) = held.binary_search_by_key(&entry.key, |holding| holding.key) {
                 let about = format!("entry {}, term {}", before + 1, entry.term);
@@ -103,5 +130,26 @@ impl Log {
             }
         }
         held
+    }
+}
+
+impl Clone for Log {
+    fn clone(&self) -> Log {
+        Log { entries: self.entries.clone(), sent: self.sent.clone() }
+    }
+
+    /// Keeps the room that it has, and the entries that both logs begin with.
+    fn clone_from(&mut self, other: &Log) {
+        let n_same = self.entries.iter().zip(&other.entries).take_while(|(own, theirs)| own == theirs).count();
+        self.entries.truncate(n_same);
+        other.entries[n_same..].iter().for_each(|entry| self.push(entry));
+        self.sent = other.sent.clone();
+    }
+}
+
+/// The entries alone: a search tells states apart by how they are printed.
+impl fmt::Debug for Log {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_tuple("Log").field(&self.entries).finish()
     }
 }

@@ -54,7 +54,7 @@ pub struct Raft {
 }
 
 /// A server.
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 pub struct Replica {
     id: u8,
     /// Durable.
@@ -172,6 +172,26 @@ impl Replica {
     }
 }
 
+impl Clone for Replica {
+    fn clone(&self) -> Replica {
+        Replica { log: self.log.clone(), role: self.role.clone(), waiting: self.waiting.clone(), ..*self }
+    }
+
+    /// Keeps the room that it has: a search puts each server back after each step that it tries.
+    fn clone_from(&mut self, other: &Replica) {
+        let Replica { id, term, vote, log, has_started, role, committed, alarm, heard_at, waiting } = other;
+        (self.id, self.term, self.vote, self.has_started) = (*id, *term, *vote, *has_started);
+        (self.committed, self.alarm, self.heard_at) = (*committed, *alarm, *heard_at);
+        self.log.clone_from(log);
+        if self.role != *role {
+            self.role = role.clone();
+        }
+        if self.waiting != *waiting {
+            self.waiting = waiting.clone();
+        }
+    }
+}
+
 impl Protocol for Raft {
     type Message = Message;
     type Note = Note;
@@ -286,17 +306,27 @@ impl Protocol for Raft {
     fn digest(replica: &Replica) -> Option<u64> {
         let Replica { id, term, vote, log, has_started, role, committed, alarm, heard_at, waiting } = replica;
         let mut hash = Fnv1a::default();
-        let mut take = |numbers: &[u32]| numbers.iter().for_each(|number| hash.word((*number).into()));
         let server = |id: Option<u8>| id.map_or(0, |id| u32::from(id) + 1);
         let flags = u32::from(*has_started) | u32::from(*alarm != 0) << 1 | u32::from(heard_at.is_some()) << 2;
-        take(&[(*id).into(), (*term).into(), server(*vote), *committed, flags, log.len(), waiting.len() as u32]);
-        log.entries().iter().for_each(|entry| take(&[entry.term.into(), entry.op.0, entry.taken_by.into()]));
-        waiting.iter().for_each(|request| take(&[request.op.0]));
+        // Small numbers share a word, within its lower half: the hash carries differences upwards only.
+        let mut take = |first: u32, second: u32| {
+            hash.word(first.into());
+            hash.word(second.into());
+        };
+        take(u32::from(*term) << 16 | u32::from(*id) << 8 | server(*vote), *committed);
+        take(log.len(), (waiting.len() as u32) << 3 | flags);
+        for entry in log.entries() {
+            take(u32::from(entry.term) << 8 | u32::from(entry.taken_by), entry.op.0);
+        }
+        waiting.iter().for_each(|request| take(0, request.op.0));
         match role {
-            Role::Follower { leader } => take(&[0, server(*leader)]),
-            Role::Wondering { sure } => take(&[1, *sure]),
-            Role::Candidate { votes } => take(&[2, *votes]),
-            Role::Leader { followers } => followers.iter().for_each(|it| take(&[3, it.held, it.next, it.sent])),
+            Role::Follower { leader } => take(0, server(*leader)),
+            Role::Wondering { sure } => take(1, *sure),
+            Role::Candidate { votes } => take(2, *votes),
+            Role::Leader { followers } => followers.iter().for_each(|it| {
+                take(3, it.held);
+                take(it.next, it.sent);
+            }),
         }
         Some(hash.mixed())
     }

@@ -20,7 +20,7 @@ impl Raft {
         let value = action.apply(found.as_ref().map(|found| &found.value));
         let (term, taken_by, is_read) = (replica.term, replica.id, !action.is_write());
         let entry = Entry { term, op, client, taken_by, key, is_read, value };
-        replica.log.push(entry.clone());
+        replica.log.push(&entry);
         let index = replica.log.len();
         out.note(Note::Takes { entry, index });
         if !self.rules.has(Rule::CommitFirst) {
@@ -48,8 +48,8 @@ impl Raft {
         let Progress { next, sent, .. } = &mut followers[usize::from(peer)];
         let next = *next;
         *sent = replica.log.len();
-        let before = replica.log.spot(next - 1).unwrap_or(replica.log.last());
-        let entries = replica.log.from(next).into();
+        let before = replica.log.spot(next - 1).unwrap_or_else(|| replica.log.last());
+        let entries = replica.log.share_from(next);
         out.send(peer, Message::Append { term: replica.term, before, entries, committed: replica.committed });
     }
 
@@ -90,8 +90,8 @@ impl Raft {
         replica.role = Role::Follower { leader: Some(leader) };
         replica.heard_at = self.has_pre_vote.then_some(out.clock);
         self.wait_for_leader(replica, out);
-        for request in replica.waiting.drain(..) {
-            out.send(leader, Message::Forward(request.into()));
+        if !replica.waiting.is_empty() {
+            replica.waiting.drain(..).for_each(|request| out.send(leader, Message::Forward(request.into())));
         }
     }
 
@@ -168,6 +168,6 @@ fn store(replica: &mut Replica, leader: u8, len: u32, entries: &[Entry], out: &m
             }
             None => {}
         }
-        replica.log.push(entry.clone());
+        replica.log.push(entry);
     }
 }

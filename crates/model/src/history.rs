@@ -12,6 +12,7 @@ use crate::tick::Tick;
 
 /// What a key can hold.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Value {
     /// A word, such as `x=milk`.
     Word(Word),
@@ -23,6 +24,7 @@ pub enum Value {
 
 /// What a client asks for.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Command {
     /// The value.
     Read,
@@ -41,6 +43,7 @@ pub type Action = Command;
 
 /// One of the values that an answer holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Seen {
     pub value: Value,
     /// The operation that made it.
@@ -49,6 +52,7 @@ pub struct Seen {
 
 /// What became of an operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Outcome {
     /// The run ended before.
     Pending,
@@ -67,6 +71,7 @@ pub enum Outcome {
 
 /// An operation, from the client's invocation to its answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Operation {
     /// Its place in the history, which is ordered by invocation.
     pub id: OpId,

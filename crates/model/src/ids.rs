@@ -15,6 +15,7 @@ pub const WORD_MAX: usize = 8;
 
 /// Who sends and receives messages: a replica, which holds a copy, or a client, which issues operations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Endpoint {
     /// A replica, counted from 0.
     Replica(u8),
@@ -24,14 +25,17 @@ pub enum Endpoint {
 
 /// A message of a run, by the order of sending.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct MessageId(pub u32);
 
 /// An operation of a run, by the order of invocation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct OpId(pub u32);
 
 /// A key, or a value: 1 to [`WORD_MAX`] of `a`–`z`, `0`–`9` and `-`, kept in place.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Word([u8; WORD_MAX]);
 
 /// Why a text names nobody, or is no word.

@@ -18,6 +18,7 @@ use crate::tick::Tick;
 
 /// What a network is like.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct NetworkSetup {
     /// From replica to replica, one way.
     pub latency: Latency,
@@ -36,6 +37,7 @@ pub struct NetworkSetup {
 /// Data centres, with the same number of replicas each: `r0` and those after it stand at the first, and so on. Clients
 /// stand at one after the other in turn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Sites {
     /// At least 1.
     pub n: u8,

@@ -41,6 +41,7 @@ pub const REPEATS_MAX: u64 = 500;
 
 /// Something that happens to the cluster at a time.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Step {
     /// When, or when for the first time.
     pub at: Tick,
@@ -52,6 +53,7 @@ pub struct Step {
 
 /// How a step is repeated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Repeat {
     /// No repetition is later.
     pub until: Tick,
@@ -61,6 +63,7 @@ pub struct Repeat {
 
 /// What a step does to the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Action {
     /// The replica stops and forgets what is not durable.
     Crash(u8),
@@ -93,6 +96,7 @@ pub type Deed = Action;
 
 /// Directed links between endpoints.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Links {
     /// All links between members of different groups, both ways.
     Between(Vec<Vec<Endpoint>>),
@@ -102,6 +106,7 @@ pub enum Links {
 
 /// What is held back.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Wait {
     Links(Links),
     Message(MessageId),
@@ -109,6 +114,7 @@ pub enum Wait {
 
 /// A client's operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Ask {
     pub client: u8,
     /// The replica that coordinates, if it is not the client's own.

@@ -12,6 +12,7 @@ use crate::decimal::{Decimal, fixed};
 
 /// A point in virtual time or a length of it, in microseconds: up to 584,542 years.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Tick(pub u64);
 
 /// The periods over which downtime is counted.

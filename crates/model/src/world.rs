@@ -35,6 +35,7 @@ pub const TIME_MAX: Tick = Tick(600 * Tick::SECOND.0);
 
 /// Everything that a run depends on, besides its protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Setup {
     pub seed: u64,
     /// 1 to [`REPLICAS_MAX`](crate::ids::REPLICAS_MAX).
@@ -56,6 +57,7 @@ pub struct Setup {
 /// Which replica a client asks. Its own is the one with its number; where the replicas stand at sites, the first of the
 /// client's site.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Routing {
     /// Its own, even if that is down.
     Own,

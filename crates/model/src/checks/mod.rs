@@ -48,6 +48,7 @@ use crate::trace::Recording;
 
 /// What can be promised, in the order in which people ask.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Property {
     /// What a client was told is written stays until somebody who had seen it replaces it.
     NoAckedWriteLost,

@@ -52,6 +52,11 @@ impl<P: Protocol> Long<P> {
     {
         Long { beat, begin: |question, beat| Box::new(LongSearch::new(question, beat)) }
     }
+
+    /// What it was made with.
+    pub fn beat(&self) -> Tick {
+        self.beat
+    }
 }
 
 impl<P: Protocol> Clone for Long<P> {

@@ -74,6 +74,7 @@ pub struct Question<P: Protocol> {
 
 /// What came of a search.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Answer {
     /// The shortest run that breaks the promise; none if there is none within the scope.
     pub found: Option<Counterexample>,
@@ -85,6 +86,7 @@ pub struct Answer {
 
 /// A run that breaks the promise.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Counterexample {
     pub steps: Vec<Step>,
     /// Requests and faults, as the [`Scope`] counts them.

@@ -12,6 +12,7 @@ use crate::trace::{EventKind, Fate, Recording, Trace};
 
 /// How much may happen in a story.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Scope {
     /// Requests, crashes, restarts, cuts and their healings together.
     pub n_steps: u8,

@@ -43,6 +43,7 @@ pub enum Leg {
 /// How the time on a leg is distributed. Notation: `5ms`, `2ms..8ms`, `exp 5ms`, `lnkd-ssd`, `lnkd-disk`, `ymmr`,
 /// `wan`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Latency {
     /// Always the same, 0 to [`LATENCY_MAX`].
     Constant(Tick),

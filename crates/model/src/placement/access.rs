@@ -33,6 +33,7 @@ pub const EXPONENT_HUNDREDTHS_MAX: u16 = 300;
 
 /// Which keys are asked for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Access {
     /// All alike.
     Uniform,

@@ -36,6 +36,7 @@ pub const POSTS_SPAN_S: u32 = 180 * DAY_S;
 
 /// What keys are of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum DataKind {
     /// `user-00012345`, counting up.
     Users,
@@ -49,6 +50,7 @@ pub enum DataKind {
 
 /// Which keys to make.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Dataset {
     /// What they are of.
     pub kind: DataKind,

@@ -9,6 +9,7 @@ pub const BYTES_MAX: usize = 50_000_000;
 
 /// Keys in an order of their own, each up to [`KEY_BYTES_MAX`] bytes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Keys {
     bytes: Vec<u8>,
     ends: Vec<u32>,

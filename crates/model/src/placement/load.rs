@@ -22,6 +22,7 @@ use crate::maths::evenness;
 
 /// Records and the requests of a day for them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Load {
     /// How many records.
     pub keys: u64,
@@ -68,6 +69,7 @@ pub struct Data {
 
 /// The loads of all shards under one strategy.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ShardLoads {
     /// The strategy.
     pub strategy: Strategy,

@@ -27,6 +27,7 @@ pub const TOKENS_MAX: usize = 500_000;
 
 /// A machine that holds data, and how much of it compared with others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Node {
     /// Its number in `n0`, `n1` …, which no other node ever has.
     pub id: u16,
@@ -48,6 +49,7 @@ pub struct Ring {
 
 /// A part of the circle, for drawing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Arc {
     /// The hash before its first one. It goes round the end where this is not below `end`.
     pub start: u64,
@@ -61,6 +63,7 @@ pub struct Arc {
 
 /// A part of the circle that changes its owner, for drawing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Handover {
     /// The hash before its first one. It goes round the end where this is not below `end`.
     pub start: u64,

@@ -35,6 +35,7 @@ pub const M_MAX: u16 = 100;
 
 /// Which names are salted, and how.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Salting {
     /// How many of the hottest names, at most [`N_HOT_MAX`].
     pub n_hot: u8,
@@ -46,6 +47,7 @@ pub struct Salting {
 
 /// Where the number of a sub-name stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Side {
     /// `name#07`
     Behind,
@@ -55,6 +57,7 @@ pub enum Side {
 
 /// A name that is asked for much.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct HotName {
     /// The name.
     pub name: Vec<u8>,

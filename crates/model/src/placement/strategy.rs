@@ -32,6 +32,7 @@ pub const SAMPLE_MAX: u32 = 10_000;
 
 /// How keys come to shards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Strategy {
     /// Key ranges with boundaries that were made without looking at the data.
     RangeFixed,
@@ -110,6 +111,7 @@ impl Space {
 
 /// Where keys belong, by all strategies over the same number of shards.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Placer {
     n_shards: u32,
     fixed: Boundaries,
@@ -183,6 +185,7 @@ fn hashes(key: &[u8]) -> (u64, u64) {
 ///
 /// They often share their beginning, so what follows it is compared first, as one number of eight bytes.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 struct Boundaries {
     keys: Keys,
     n_shared: usize,

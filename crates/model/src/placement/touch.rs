@@ -38,6 +38,7 @@ pub enum Request {
 
 /// What a request touches under one strategy.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Touched {
     /// The strategy.
     pub strategy: Strategy,

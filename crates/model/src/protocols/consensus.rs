@@ -40,6 +40,7 @@ use crate::version::VersionVector;
 
 /// The protocol's parameters. Every replica of the run is an acceptor.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Consensus {
     /// How long a coordinator tries before it gives up.
     pub timeout: Tick,

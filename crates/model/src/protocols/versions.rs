@@ -16,6 +16,7 @@ use crate::version::{Dot, Stamp, VersionVector};
 
 /// What to do with values that do not replace each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Conflicts {
     LastWriteWins,
     Siblings,

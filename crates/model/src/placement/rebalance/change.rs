@@ -23,6 +23,7 @@ pub const FACTOR_TENTHS_MAX: u32 = 10_000;
 
 /// Something that happens to the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Change {
     /// So many nodes of a weight join. Their numbers are the next that nobody had.
     Add { n: u16, weight: u16 },

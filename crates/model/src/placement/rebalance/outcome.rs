@@ -8,6 +8,7 @@ use crate::tick::Tick;
 
 /// States and changes in turn: a state, a change, the state after it …
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct RebalanceOutcome {
     /// One more than there are changes.
     pub states: Vec<State>,
@@ -19,6 +20,7 @@ pub struct RebalanceOutcome {
 
 /// How the keys lie.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct State {
     /// The nodes by number, each with the keys it holds.
     pub nodes: Vec<(Node, u32)>,
@@ -36,6 +38,7 @@ pub struct State {
 
 /// How even loads are: each is compared with the node's fair share, which is proportional to its weight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Evenness {
     /// The coefficient of variation of the loads for each unit of weight, in millionths.
     pub cv_ppm: u32,
@@ -47,6 +50,7 @@ pub struct Evenness {
 
 /// What a change moved.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Stage {
     pub change: Change,
     /// The nodes that were there before or are after, by number.
@@ -75,6 +79,7 @@ pub struct Stage {
 
 /// A node before and after a change, in keys.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Load {
     pub node: Node,
     /// None if it was not there.
@@ -87,6 +92,7 @@ pub struct Load {
 
 /// Keys that go from one node to another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Flow {
     /// Who sends; none if nobody is left who holds a copy, and it comes from a back-up.
     pub from: Option<u16>,
@@ -96,6 +102,7 @@ pub struct Flow {
 
 /// Who answers requests for a key, and sends it, until its new owner has all of it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum MigrationSource {
     /// Nothing moves.
     Nobody,
@@ -109,6 +116,7 @@ pub enum MigrationSource {
 
 /// A key whose owners are remembered.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Followed {
     /// Its place among all keys: `user-00000007` is 7.
     pub number: u32,

@@ -19,6 +19,7 @@ const MOVES_AT_ONCE: u32 = 100;
 
 /// What a plan depends on.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Setup {
     pub scheme: Scheme,
     /// The nodes at first, by rising number.
@@ -38,6 +39,7 @@ pub struct Setup {
 
 /// Why a plan cannot be made.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Fault {
     /// The place of the change that is impossible, from 0; none if the start is.
     pub at: Option<usize>,
@@ -46,6 +48,7 @@ pub struct Fault {
 
 /// What is impossible.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum FaultKind {
     /// There is no node, or the last would go.
     NoNodeLeft,

@@ -32,6 +32,7 @@ const SPLIT_MB_MAX: u32 = 1_000_000;
 
 /// How keys come to nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Scheme {
     /// The hash's remainder says which node.
     ModN,

@@ -32,6 +32,7 @@ use crate::tick::Tick;
 
 /// The protocol's configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Leaderless {
     /// Replicas that hold every key, 1 to 9: `r0` to `r(N−1)`, the preference list.
     pub n: u8,
@@ -55,6 +56,7 @@ pub struct Leaderless {
 
 /// What the coordinator of a read does about replicas that answered with something older.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Repair {
     /// Nothing.
     Off,

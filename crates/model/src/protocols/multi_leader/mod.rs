@@ -33,6 +33,7 @@ pub use message::{Message, Note, Way};
 
 /// The protocol's configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct MultiLeader {
     /// Data centres, 2 or 3, with a leader each. With 1 it is a single leader, whose place nobody takes.
     pub sites: u8,
@@ -46,6 +47,7 @@ pub struct MultiLeader {
 
 /// Which leaders send to which.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Topology {
     /// Each to all others, and only what it has taken itself.
     AllToAll,

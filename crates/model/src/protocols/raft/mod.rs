@@ -39,6 +39,7 @@ use log::Log;
 
 /// The protocol's configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Raft {
     /// Servers, 1 to [`REPLICAS_MAX`](crate::ids::REPLICAS_MAX), all that the run has; `r0` leads term 1 at the start.
     pub n: u8,

@@ -21,6 +21,7 @@ pub enum Rule {
 
 /// Which rules hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Rules {
     /// A bit for each rule that is switched off.
     off: u8,

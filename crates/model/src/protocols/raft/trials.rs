@@ -6,6 +6,8 @@
 //!
 //! How many runs lose something depends on these faults as much as on the protocol. Fewer and shorter ones lose less.
 
+use std::ops::Range;
+
 use super::Raft;
 use crate::faults::{END, faults};
 use crate::ids::Word;
@@ -28,6 +30,7 @@ const UNITS_A_RUN: u32 = 500;
 pub struct Trials {
     protocol: Raft,
     setup: Setup,
+    seeds: Range<u32>,
     n_done: u32,
     /// The seeds of the runs that lost something.
     lost: Vec<u32>,
@@ -36,7 +39,16 @@ pub struct Trials {
 impl Trials {
     /// `setup` says what the network and the clients are like; its seed and steps are not used.
     pub fn new(protocol: Raft, setup: Setup) -> Trials {
-        Trials { protocol, setup, n_done: 0, lost: Vec::new() }
+        Trials::of_seeds(protocol, setup, 0..N_RUNS)
+    }
+
+    /// Only the runs of these seeds. No run depends on another, so several threads can share them.
+    pub fn of_seeds(protocol: Raft, setup: Setup, seeds: Range<u32>) -> Trials {
+        Trials { protocol, setup, seeds, n_done: 0, lost: Vec::new() }
+    }
+
+    fn n_runs(&self) -> u32 {
+        self.seeds.len() as u32
     }
 }
 
@@ -45,8 +57,8 @@ impl Job for Trials {
     type Output = Vec<u32>;
 
     fn advance(&mut self, units: u32) -> Option<Vec<u32>> {
-        for _ in 0..(units / UNITS_A_RUN).max(1).min(N_RUNS - self.n_done) {
-            let seed = self.n_done;
+        for _ in 0..(units / UNITS_A_RUN).max(1).min(self.n_runs() - self.n_done) {
+            let seed = self.seeds.start + self.n_done;
             self.setup.seed = seed.into();
             self.setup.steps = steps(seed, self.protocol.n);
             if has_lost(&run(&self.protocol, &self.setup)) {
@@ -54,11 +66,11 @@ impl Job for Trials {
             }
             self.n_done += 1;
         }
-        (self.n_done == N_RUNS).then(|| std::mem::take(&mut self.lost))
+        (self.n_done == self.n_runs()).then(|| std::mem::take(&mut self.lost))
     }
 
     fn done_permille(&self) -> u16 {
-        (self.n_done * 1_000 / N_RUNS) as u16
+        (u64::from(self.n_done) * 1_000 / u64::from(self.n_runs().max(1))) as u16
     }
 }
 

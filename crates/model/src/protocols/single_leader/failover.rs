@@ -36,6 +36,7 @@ use crate::tick::Tick;
 
 /// How another leader is chosen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Failover {
     /// How often a follower pings the leader; at least a millisecond.
     pub ping: Tick,

@@ -48,6 +48,7 @@ use log::Log;
 
 /// The protocol's configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct SingleLeader {
     /// Replicas, 2 to 6, all that the run has; `r0` leads at the start.
     pub n: u8,
@@ -67,6 +68,7 @@ pub struct SingleLeader {
 
 /// In which order a follower applies what it has received.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Apply {
     /// In the order of the log.
     InOrder,

@@ -17,6 +17,7 @@ const HOPS_MAX: u8 = 2;
 
 /// Who answers reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Reads {
     /// Whoever is asked, from what it has applied.
     Any,

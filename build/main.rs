@@ -12,6 +12,11 @@ use std::process::ExitCode;
 fn main() -> ExitCode {
     let folder = |name: &str| PathBuf::from(env::var_os(name).expect("cargo sets it"));
     let (root, out_dir) = (folder("CARGO_MANIFEST_DIR"), folder("OUT_DIR"));
+    if env::var_os("CARGO_FEATURE_SPLIT").is_some() && env::var("CARGO_CFG_TARGET_ARCH").is_ok_and(|it| it == "wasm32")
+    {
+        // The splitter follows what refers to what by the linker's own notes.
+        println!("cargo::rustc-link-arg-bins=--emit-relocs");
+    }
     let done = content(&root, &out_dir).and_then(|()| site::put_into(&out_dir, &root).map_err(|problem| vec![problem]));
     match done {
         Ok(()) => ExitCode::SUCCESS,

@@ -5,13 +5,18 @@
 //! flicker. Otherwise the last outcome stays on the page, a bar says how far the new one is, and it can be stopped.
 //! Settings that change begin anew; what was begun for others is dropped.
 //!
-//! There is no worker beside it: with slices no turn of either sharding lab takes more than 40 ms of a processor at a
-//! million keys on 999 nodes of 100 vnodes, and a worker would cost a second copy of the program and of the keys.
+//! A job can also be offered to [`workers`]. The slices go on until a worker has begun it, and again if workers fail.
+//! So no page depends on them, and the answer is the same either way. First loads have this module, and it only asks
+//! how far the workers are. All other code for them is in the parts that make an [`Offer`].
 //!
 //! Outside a browser there is nobody to wait for, and all is done at once.
 
+pub mod thread;
+mod workers;
+
 use std::any::Any;
 use std::cell::RefCell;
+use std::marker::PhantomData;
 use std::rc::{Rc, Weak};
 
 use faultline_model::job::Job;
@@ -32,6 +37,8 @@ const UNITS: u32 = 1_000;
 const UNITS_MIN: u32 = 16;
 const UNITS_MAX: u32 = 1 << 14;
 const STRIDE_MS: f64 = 2.0;
+/// How often the page looks how far workers are, in milliseconds.
+const LOOK_MS: u32 = 10;
 
 /// Where a piece of work stands.
 pub struct Work<T> {
@@ -41,6 +48,20 @@ pub struct Work<T> {
     pub is_settled: bool,
     /// How the work goes on, for [`bar`].
     pub progress: Progress,
+    /// Lets workers do the job of the present settings.
+    pub offer: Offer<T>,
+}
+
+/// A way to give a job that finds a `T` to [`workers`].
+pub struct Offer<T> {
+    runner: Weak<RefCell<Runner>>,
+    output: PhantomData<T>,
+}
+
+impl<T> Clone for Offer<T> {
+    fn clone(&self) -> Offer<T> {
+        Offer { runner: self.runner.clone(), output: PhantomData }
+    }
 }
 
 /// How far a piece of work is, and what can be done about it.
@@ -78,12 +99,12 @@ where
 {
     let key = Key { value: Box::new(key), is_same: |one, other| same::<K>(one, other) };
     let make = || make().map(|job| -> Box<dyn Slices> { Box::new(job) });
-    let Stand { output, is_settled, progress } = use_runner(key, Box::new(make));
+    let Stand { output, is_settled, progress, runner } = use_runner(key, Box::new(make));
     let output = output.map(|output| match output.downcast() {
         Ok(output) => output,
         Err(_) => unreachable!("a hook keeps its type"),
     });
-    Work { output, is_settled, progress }
+    Work { output, is_settled, progress, offer: Offer { runner, output: PhantomData } }
 }
 
 /// Says how far work is once it is slow, with a button that stops it. There from the beginning, so that what appears in
@@ -136,6 +157,22 @@ where
     }
 }
 
+/// The same job as workers do it. They give it up when this is dropped.
+trait Away {
+    /// What they have come to, so long after the page began the job.
+    fn look(&mut self, taken_ms: f64) -> Seen;
+    fn set_stopped(&mut self, is_stopped: bool);
+}
+
+/// What workers have come to.
+enum Seen {
+    /// They are not at it, so the page has to be.
+    Nothing,
+    /// In thousandths.
+    Underway(u16),
+    Done(Rc<dyn Any>),
+}
+
 type Make<'a> = Box<dyn FnOnce() -> Option<Box<dyn Slices>> + 'a>;
 
 /// [`Work`] of whatever outcome.
@@ -143,6 +180,7 @@ struct Stand {
     output: Option<Rc<dyn Any>>,
     is_settled: bool,
     progress: Progress,
+    runner: Weak<RefCell<Runner>>,
 }
 
 /// What drives a job.
@@ -150,6 +188,9 @@ struct Stand {
 struct Runner {
     key: Option<Key>,
     job: Option<Box<dyn Slices>>,
+    /// The job as it was offered to workers, and how far they are while they are at it.
+    away: Option<Box<dyn Away>>,
+    away_permille: Option<u16>,
     output: Option<Rc<dyn Any>>,
     is_settled: bool,
     is_stopped: bool,
@@ -174,9 +215,9 @@ fn use_runner(key: Key, make: Make<'_>) -> Stand {
         let (runner, news) = (Rc::downgrade(&runner), news.setter());
         Callback::from(move |_| toggle(&runner, news.clone()))
     };
-    let runner = runner.borrow();
+    let (known, runner) = (Rc::downgrade(&runner), runner.borrow());
     let done_permille = match &runner.job {
-        Some(job) => job.done_permille().min(999),
+        Some(job) => runner.away_permille.unwrap_or_else(|| job.done_permille()).min(999),
         None => {
             if runner.is_settled {
                 1000
@@ -186,7 +227,7 @@ fn use_runner(key: Key, make: Make<'_>) -> Stand {
         }
     };
     let progress = Progress { done_permille, is_slow: runner.is_slow, is_stopped: runner.is_stopped, on_toggle };
-    Stand { output: runner.output.clone(), is_settled: runner.is_settled, progress }
+    Stand { output: runner.output.clone(), is_settled: runner.is_settled, progress, runner: known }
 }
 
 /// Has the next slice done in a turn of its own.
@@ -204,14 +245,19 @@ fn turn_later(runner: &Rc<RefCell<Runner>>, news: UseStateSetter<()>) {
             news.set(());
         }
     };
-    runner.borrow_mut().timer = Some(Timeout::new(0, turn));
+    let mut runner = runner.borrow_mut();
+    runner.timer = Some(Timeout::new(if runner.away_permille.is_some() { LOOK_MS } else { 0 }, turn));
 }
 
 fn toggle(runner: &Weak<RefCell<Runner>>, news: UseStateSetter<()>) {
     let Some(runner) = runner.upgrade() else { return };
     let is_going = {
         let mut runner = runner.borrow_mut();
-        runner.is_stopped = !runner.is_stopped;
+        let is_stopped = !runner.is_stopped;
+        runner.is_stopped = is_stopped;
+        if let Some(away) = &mut runner.away {
+            away.set_stopped(is_stopped);
+        }
         runner.timer = None;
         runner.is_going()
     };
@@ -241,9 +287,14 @@ impl Runner {
         self.job.is_some()
     }
 
-    /// Does one more slice; whether the page should hear of it.
+    /// Does one more slice, unless workers are at it; whether the page should hear of it.
     fn turn(&mut self, clock_ms: &dyn Fn() -> f64) -> bool {
-        self.slice(SLICE_MS, clock_ms);
+        self.away_permille = None;
+        match self.away.as_mut().map_or(Seen::Nothing, |away| away.look(clock_ms() - self.begun_ms)) {
+            Seen::Nothing => self.slice(SLICE_MS, clock_ms),
+            Seen::Underway(done_permille) => self.away_permille = Some(done_permille),
+            Seen::Done(output) => self.settle(output),
+        }
         let now = clock_ms();
         self.is_slow = self.job.is_some() && now - self.begun_ms >= QUIET_MS;
         let is_news = self.job.is_none() || now - self.told_ms >= QUIET_MS;
@@ -253,6 +304,10 @@ impl Runner {
         is_news
     }
 
+    fn settle(&mut self, output: Rc<dyn Any>) {
+        (self.output, self.is_settled, self.job, self.away) = (Some(output), true, None, None);
+    }
+
     /// Works until it is done or the time is up. A clock that was put back ends a slice, too.
     fn slice(&mut self, limit_ms: f64, clock_ms: &dyn Fn() -> f64) {
         let Some(mut job) = self.job.take() else { return };
@@ -260,8 +315,7 @@ impl Runner {
         let mut now = begun;
         while (0.0..limit_ms).contains(&(now - begun)) {
             if let Some(output) = job.advance(self.units) {
-                (self.output, self.is_settled) = (Some(output), true);
-                return;
+                return self.settle(output);
             }
             let before = now;
             now = clock_ms();
@@ -379,6 +433,29 @@ mod tests {
         }
         assert!(clock() > 1_000.0 && (15..25).contains(&n_news), "{n_news} news in {} ms", clock());
         assert_eq!(shown(&runner), (false, false));
+    }
+
+    /// Workers that are seen to do these things, one at each look.
+    impl Away for std::vec::IntoIter<Seen> {
+        fn look(&mut self, _: f64) -> Seen {
+            self.next().unwrap_or(Seen::Nothing)
+        }
+
+        fn set_stopped(&mut self, _: bool) {}
+    }
+
+    #[test]
+    fn the_page_works_until_workers_have_begun_and_again_once_they_fail() {
+        let (mut runner, clock) = (Runner::default(), clock(1.0));
+        runner.take(key(1), count(1_000_000), &clock);
+        let seen = vec![Seen::Nothing, Seen::Underway(500), Seen::Nothing, Seen::Done(Rc::new(7_u32))];
+        runner.away = Some(Box::new(seen.into_iter()));
+        let turns = [(); 4].map(|()| {
+            runner.turn(&clock);
+            (runner.job.as_ref().map(|job| job.done_permille()), runner.away_permille)
+        });
+        assert_eq!(turns, [(Some(48), None), (Some(48), Some(500)), (Some(56), None), (None, None)]);
+        assert_eq!((output(&runner), runner.is_settled, runner.away.is_none()), (Some(7), true, true));
     }
 
     #[test]

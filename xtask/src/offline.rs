@@ -75,7 +75,7 @@ fn has_place(path: &str) -> bool {
 pub fn is_fetched_at_once(path: &str) -> bool {
     let name = path.rsplit('/').next().unwrap_or(path);
     let is_later = name.starts_with(SHARED_LATER)
-        || path.contains(&format!("/{}", program::WORKER))
+        || [program::WORKER, program::JOBS].iter().any(|folder| path.contains(&format!("/{folder}")))
         || LATER_SCRIPTS.iter().any(|script| name.starts_with(script))
         || name.strip_suffix(".bin").is_some_and(|part| path.contains("/program-") && is_later_part(part));
     has_place(path) && (path == SHELL || !is_page(path)) && !is_later
@@ -175,6 +175,14 @@ mod tests {
         }
         for part in ["quorum", "quorum_below", "cap_picture", "shared_3", "studying"] {
             assert!(!is_later_part(part), "{part}");
+        }
+    }
+
+    #[test]
+    fn the_programs_of_workers_are_kept_later() {
+        for file in ["worker/worker.js", "jobs/jobs.js", "jobs/faultline.js", "jobs/jobs.bin"] {
+            let path = format!("assets/program-1/{file}");
+            assert!(has_place(&path) && !is_fetched_at_once(&path), "{path}");
         }
     }
 

@@ -5,11 +5,16 @@
 //! ```
 //!
 //! A release is cut into parts that a page fetches when it needs them (`src/parts.rs` of the app). A development build
-//! stays in one piece, which is made faster, and so does a release that has to do without the splitter. What runs the
-//! programs of readers is a small program of its own: only one page needs it, in a thread beside it. All of it is one
+//! stays in one piece, which is made faster, and so does a release that has to do without the splitter. Two small
+//! programs run in threads beside the page: one runs the programs of readers, and one does long jobs. All of it is one
 //! folder: the glue and the parts name each other, so none of them can carry its own hash.
 
-use crate::{build::Kind, bundler, names, parts, setup, shell, site::files, sizes::kilobytes};
+use crate::{
+    build::{Kind, copy},
+    bundler, names, parts, setup, shell,
+    site::files,
+    sizes::{gzip, kilobytes, quick_gzip},
+};
 use anyhow::{Context, Result};
 use std::{
     cmp::Reverse,
@@ -28,22 +33,30 @@ pub const PART_LOADER: &str = "program/__wasm_split.js";
 pub const MAIN: &str = "program/faultline_bg.wasm";
 /// The folder in it of the program that runs what readers write, beside one page alone.
 pub const WORKER: &str = "worker/";
-/// Its package, and the scripts that call it: in a thread, and wherever it runs.
+/// The folder of the program that does long jobs. No page needs it: without it they are done on the page.
+pub const JOBS: &str = "jobs/";
+/// Their packages.
 const WORKER_PACKAGE: &str = "faultline-worker";
-const WORKER_SCRIPTS: [&str; 2] = ["worker.js", "answers.js"];
+const JOBS_PACKAGE: &str = "faultline-jobs-worker";
+/// The script that answers for both, wherever they run.
+const ANSWERS: &str = "answers.js";
+/// The compressed module of the program for jobs, as its script names it.
+const JOBS_MODULE: &str = "jobs.bin";
 
 /// Makes the program's folder in `site` and gives the parts: a line each, of its name and its files.
 pub fn make(site: &Path, kind: Kind) -> Result<String> {
     let (dev, is_split) = (kind.is_dev(), kind.is_split());
     println!("compiling the program ({})", if dev { "development" } else { "release" });
-    // The splitter follows what refers to what by the linker's own notes.
-    const CUT: [&str; 4] = ["--features", "split", "--", "-Clink-arg=--emit-relocs"];
-    let more: Vec<&str> = ["--no-default-features"].into_iter().chain(CUT.into_iter().filter(|_| is_split)).collect();
+    // All in one go. Each by itself would ask for other features of what they share, and compile the model again.
+    let mut more = vec!["--package", WORKER_PACKAGE, "--package", JOBS_PACKAGE, "--no-default-features"];
+    more.extend(is_split.then_some("--features=faultline/split"));
     let wasm = compile("faultline", &crate::root(), dev, &more)?;
+    let beside = |package: &str| wasm.with_file_name(format!("{package}.wasm"));
     println!("making its glue{}", if is_split { " and its parts" } else { "" });
     let folder = site.join(FOLDER);
     bundle(&wasm, &folder, is_split)?;
-    make_worker(&folder.join(WORKER), dev)?;
+    make_worker(&beside(WORKER_PACKAGE), &folder.join(WORKER), "worker.js")?;
+    make_jobs(&beside(JOBS_PACKAGE), &folder.join(JOBS), dev)?;
     if dev {
         return Ok(String::new());
     }
@@ -52,22 +65,30 @@ pub fn make(site: &Path, kind: Kind) -> Result<String> {
     if is_split { parts::pack(&folder) } else { Ok(String::new()) }
 }
 
-/// Makes the program that runs what readers write.
-fn make_worker(folder: &Path, dev: bool) -> Result<()> {
-    let wasm = compile(WORKER_PACKAGE, &crate::root(), dev, &[])?;
-    bundle(&wasm, folder, false)?;
-    for name in WORKER_SCRIPTS {
-        let script = crate::root().join("xtask/tools").join(name);
-        fs::copy(&script, folder.join(name)).with_context(|| format!("cannot copy {}", script.display()))?;
-    }
-    Ok(())
+/// Makes the folder of a worker's program, with the script that a thread starts.
+fn make_worker(wasm: &Path, folder: &Path, script: &str) -> Result<()> {
+    bundle(wasm, folder, false)?;
+    [script, ANSWERS]
+        .into_iter()
+        .try_for_each(|name| copy(&crate::root().join("xtask/tools").join(name), &folder.join(name)))
+}
+
+/// Makes the program for jobs. Its module is compressed at once, so it is not shrunk: it is made for speed.
+fn make_jobs(wasm: &Path, folder: &Path, dev: bool) -> Result<()> {
+    make_worker(wasm, folder, "jobs.js")?;
+    let module = folder.join(MAIN.replace(FOLDER, ""));
+    let pack = if dev { quick_gzip } else { gzip };
+    fs::read(&module)
+        .and_then(|bytes| fs::write(folder.join(JOBS_MODULE), pack(&bytes)))
+        .and_then(|()| fs::remove_file(&module))
+        .with_context(|| format!("cannot compress {}", module.display()))
 }
 
 /// Compiles the package in `source` to one wasm file; `more` goes to cargo.
 pub fn compile(package: &str, source: &Path, dev: bool, more: &[&str]) -> Result<PathBuf> {
     let mut cargo = shell::cargo();
     cargo.current_dir(source).env("CARGO_TARGET_DIR", shell::target());
-    cargo.args(["rustc", "--package", package, "--bin", package, "--target", "wasm32-unknown-unknown"]);
+    cargo.args(["build", "--package", package, "--bins", "--target", "wasm32-unknown-unknown"]);
     if !dev {
         cargo.arg("--release").env("CARGO_ENCODED_RUSTFLAGS", anonymous_paths());
     }

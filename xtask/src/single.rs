@@ -87,6 +87,10 @@ impl Plan {
                 plan.beside = Some(path[..at + worker.len()].to_string());
                 continue;
             }
+            // Long jobs are done on the page there, by the page's own program.
+            if path.contains(&format!("/{}", program::JOBS)) {
+                continue;
+            }
             let is_code = path.starts_with("assets/program-") && !path.ends_with(".js");
             let is_sheet = path.ends_with(".css");
             if load::is_words(&path) && is_sheet {
@@ -271,6 +275,7 @@ mod tests {
         let files = [
             "assets/program-1/it.js",
             "assets/program-1/it_bg.wasm",
+            "assets/program-1/jobs/jobs.bin",
             "assets/program-1/part.bin",
             "assets/program-1/worker/faultline.js",
             "assets/program-1/worker/faultline_bg.wasm",

@@ -65,7 +65,12 @@ pub fn gzip(bytes: &[u8]) -> Vec<u8> {
 
 /// About how many bytes [`gzip`] makes of these, by a quicker level of compression.
 pub fn about_gzip(bytes: &[u8]) -> u64 {
-    packed(bytes, CompressionLvl::default()).len() as u64
+    quick_gzip(bytes).len() as u64
+}
+
+/// These bytes compressed less tightly than by [`gzip`], in a fraction of the time.
+pub fn quick_gzip(bytes: &[u8]) -> Vec<u8> {
+    packed(bytes, CompressionLvl::default())
 }
 
 fn packed(bytes: &[u8], level: CompressionLvl) -> Vec<u8> {

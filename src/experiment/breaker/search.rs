@@ -1,8 +1,8 @@
-//! The search for a run that breaks a promise, a slice at a time, and its answer.
+//! The search for a run that breaks a promise, in a worker if it takes long, and its answer.
 
-use std::fmt::Debug;
 use std::rc::Rc;
 
+use faultline_jobs::tasks::{SearchTask, Searched};
 use faultline_model::checks::Property;
 use faultline_model::counterexample::{Answer, Counterexample, Question, Scope, Search};
 use faultline_model::protocol::Protocol;
@@ -22,7 +22,7 @@ const N_STEPS_AT_ONCE: u8 = 3;
 pub fn search<C, P>(quest: &Quest<C>, question: Question<P>) -> Html
 where
     C: Scripted,
-    P: Protocol<Replica: Debug> + Clone + PartialEq + 'static,
+    P: Searched + Clone + PartialEq,
 {
     let Quest { scene, system, property } = quest;
     let (session, on_run) = (scene.session.clone(), scene.playhead.on_run());
@@ -57,14 +57,15 @@ struct SearchingProps<P: Protocol + PartialEq + 'static> {
 #[component]
 fn Searching<P>(SearchingProps { question, own, beside, on_found }: &SearchingProps<P>) -> Html
 where
-    P: Protocol<Replica: Debug> + Clone + PartialEq + 'static,
+    P: Searched + Clone + PartialEq,
 {
     let n_steps = use_state(|| question.scope.n_steps);
     // Whoever has broken the promise looks for a shorter run as well, and wants no hint.
     let is_told = use_state(|| own.is_none());
     let property = question.property;
     let question = Question { scope: Scope { n_steps: *n_steps, ..question.scope }, ..question.clone() };
-    let work = use_work(question.clone(), || Some(Search::new(question)));
+    let work = use_work(question.clone(), || Some(Search::new(question.clone())));
+    work.offer.whole(SearchTask::from(question));
     // While longer runs are tried, the answer speaks of the shorter ones.
     let answer = work.output;
     let found = answer.as_ref().and_then(|answer| answer.found.clone()).map(Rc::new);

@@ -7,7 +7,8 @@ use super::controls::more;
 use super::own_keys::own_keys;
 use super::panels::{details, hot_keys, sizing, touches};
 use super::routing::routes;
-use super::run::Measure;
+use super::run::{Measure, Placed, task};
+use super::settings::Source;
 use super::strategies::strategies;
 use super::view::PlacementState;
 use super::words;
@@ -16,6 +17,7 @@ use crate::kit::frame::Frame;
 use crate::kit::setting::Config;
 use crate::ui::challenges::challenges;
 use crate::ui::panel::once_running;
+use crate::work::Offer;
 
 /// What the drawers are made from.
 #[derive(Clone)]
@@ -24,6 +26,8 @@ pub struct PlacementVisit {
     /// What is shown in the picture's columns, and what chooses it.
     pub measure: (Measure, UseStateSetter<Option<Measure>>),
     pub frame: Frame,
+    /// The placing of the keys. It is offered to workers here, so that the first load has no code for them.
+    pub offer: Offer<Placed>,
 }
 
 static PANELS: Panels<PlacementVisit> = Panels {
@@ -42,6 +46,11 @@ static PANELS: Panels<PlacementVisit> = Panels {
 
 /// All that the lab offers.
 pub fn drawers(of: &PlacementVisit) -> Html {
+    let config = of.shown.config();
+    // Own keys are on the page, and would have to be copied for each change.
+    if config.source != Source::Own {
+        of.offer.whole(task(config));
+    }
     let stamp = format!("{} {}", of.shown.session.stamp(), of.shown.run.fingerprint());
     of.frame.drawers(of, &PANELS, &stamp, |of| of.shown.config().to_signed_query(&of.shown.run.fingerprint()))
 }

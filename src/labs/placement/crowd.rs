@@ -102,16 +102,16 @@ pub fn crowd(
 /// How much of each server's work is for the celebrity, in thousandths of an equal share.
 fn hers(config: &PlacementConfig, run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> Vec<u32> {
     let (placed, n) = (&run.placed, run.nodes.n());
-    let (key, _) = placed.hottest;
+    let hottest = &placed.hottest;
     let requests = match measure {
         Measure::Data => 0,
-        Measure::Reads => u64::from(placed.data.traffic.reads.get(key as usize).copied().unwrap_or_default()),
-        Measure::Writes => u64::from(placed.data.traffic.writes.get(key as usize).copied().unwrap_or_default()),
+        Measure::Reads => u64::from(hottest.reads),
+        Measure::Writes => u64::from(hottest.writes),
     };
     if config.access != AccessKind::Celebrity || requests == 0 || config.n_hot > 1 {
         return vec![0; n];
     }
-    let shard = placed.placer.shard_of(outcome.strategy, key, placed.data.keys.get(key as usize));
+    let shard = placed.placer.shard_of(outcome.strategy, hottest.at, &hottest.key);
     let owner = run.nodes.node_of(shard, placed.placer.n_shards());
     let own = |node: usize| if node == owner { requests } else { 0 };
     let plain = run.unsalted.as_ref().and_then(|all| all.iter().find(|it| it.strategy == outcome.strategy));

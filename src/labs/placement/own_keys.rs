@@ -27,7 +27,7 @@ const KEPT_MAX: usize = 3;
 pub struct OwnKeys {
     pub keys: Rc<Keys>,
     /// What the rows said besides, and which of them could not be used; its keys are above.
-    pub read: own::ImportedKeys,
+    pub read: Rc<own::ImportedKeys>,
     /// The fingerprint of keys and numbers.
     pub name: String,
     /// The text that they were read from, if it is short enough for a link.
@@ -80,7 +80,7 @@ fn read(text: &str) -> own::ImportedKeys {
 fn keep(mut read: own::ImportedKeys, text: &str) -> Rc<OwnKeys> {
     let name = short_name(fingerprint(&read));
     let keys = Rc::new(std::mem::take(&mut read.keys));
-    let own = Rc::new(OwnKeys { keys, read, name, text: text.to_owned() });
+    let own = Rc::new(OwnKeys { keys, read: Rc::new(read), name, text: text.to_owned() });
     KEPT.with_borrow_mut(|kept| {
         kept.truncate(KEPT_MAX - 1);
         kept.insert(0, own.clone());

@@ -13,7 +13,7 @@ use crate::ui::panel::{changing, hint};
 
 /// The strategies. A phone has room for one measure, a frame in another page for all three.
 pub fn strategies(of: &PlacementVisit) -> Html {
-    let PlacementVisit { shown, frame: Frame { room, .. }, measure: (measure, _) } = of;
+    let PlacementVisit { shown, frame: Frame { room, .. }, measure: (measure, _), .. } = of;
     let (run, is_phone) = (&shown.run, room.is_narrow && !room.is_low);
     let layout = match room.is_narrow {
         true if is_phone => Layout::NARROW,

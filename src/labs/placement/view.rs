@@ -63,7 +63,9 @@ pub fn PlacementLab() -> Html {
         html! { <div class="squared">{ crowd(config, &shown.run, shown.chosen(), looked_at, frame.room.is_narrow) }</div> }
     });
     let measure = (looked_at, measure.setter());
-    let below = |shown: PlacementState| drawers.of(&PlacementVisit { shown, measure, frame: frame.clone() });
+    let below = |shown: PlacementState| {
+        drawers.of(&PlacementVisit { shown, measure, frame: frame.clone(), offer: work.offer.clone() })
+    };
     let stage = html! { <>{ picture.unwrap_or_else(nothing) }{ work::bar(&work.progress, &WORK) }</> };
     let controls = html! {
         <>

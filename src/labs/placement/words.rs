@@ -146,7 +146,7 @@ pub fn source(source: Source) -> &'static str {
 }
 
 fn things(run: &PlacementRun, config: &PlacementConfig) -> &'static str {
-    match run.placed.data.kind {
+    match run.placed.kind {
         Some(DataKind::Posts) if config.source == Source::Own => "posts, because the link’s own keys are missing",
         Some(DataKind::Posts) => "posts",
         Some(DataKind::Users) => "user ids",
@@ -231,7 +231,7 @@ pub fn percent(part: u64, whole: u64) -> String {
 
 /// The head of the marks.
 pub fn keys_in_order(run: &PlacementRun) -> String {
-    let (n_drawn, n) = (run.placed.drawn.len(), run.placed.data.keys.len());
+    let (n_drawn, n) = (run.placed.drawn.len(), run.placed.n_keys);
     match n_drawn == n {
         true => format!("{} keys in order", grouped(n as u64)),
         false => format!("{n_drawn} of {} keys, in order", grouped(n as u64)),
@@ -281,10 +281,11 @@ pub fn hottest(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
     let hottest = (1..shards.len()).fold(0, |best, at| if requests(at) > requests(best) { at } else { best });
     let all = run.total(Measure::Reads) + run.total(Measure::Writes);
     let shard = format!("Shard {hottest} gets {} of all requests", percent(requests(hottest), all));
-    let (key, n_requests) = run.placed.hottest;
+    let picked = &run.placed.hottest;
+    let n_requests = u64::from(picked.reads) + u64::from(picked.writes);
     match n_requests * 100 >= all * HOT_PERCENT {
         true => {
-            let key = super::own_keys::shown(run.placed.data.keys.get(key as usize));
+            let key = super::own_keys::shown(&picked.key);
             format!("{shard}. The key {key} alone gets {}.", percent(n_requests, all))
         }
         false => format!("{shard}. No single key stands out."),
@@ -334,7 +335,7 @@ pub fn asks(run: &PlacementRun, outcome: &StrategyOutcome) -> Vec<(String, &'sta
 
 /// A request, in two or three words.
 fn asked_short(run: &PlacementRun, asked: Asked) -> &'static str {
-    match (asked, run.placed.data.kind) {
+    match (asked, run.placed.kind) {
         (Asked::Point, _) => "a key",
         (Asked::Next, _) => "the next 100",
         (Asked::Group, Some(DataKind::Posts)) => "a user’s week",
@@ -347,7 +348,7 @@ fn asked_short(run: &PlacementRun, asked: Asked) -> &'static str {
 
 /// A request, as the name of a column and in sentences.
 pub fn asked(run: &PlacementRun, asked: Asked) -> &'static str {
-    match (asked, run.placed.data.kind) {
+    match (asked, run.placed.kind) {
         (Asked::Point, _) => "One key",
         (Asked::Next, _) => "The next 100 keys",
         (Asked::Group, Some(DataKind::Posts)) => "All posts of a user in a week",
@@ -403,7 +404,7 @@ fn on_nodes(run: &PlacementRun) -> String {
 
 /// The outcome as lines of text, fit for a document; also what evidence is held against.
 pub fn report(config: &PlacementConfig, run: &PlacementRun) -> String {
-    let n = run.placed.data.keys.len() as u64;
+    let n = run.placed.n_keys as u64;
     let spread = match config.access {
         AccessKind::Uniform => "all keys equally often".to_owned(),
         AccessKind::Zipf => format!("Zipf’s law with exponent {}", show_zipf(&config.zipf)),

@@ -3,6 +3,7 @@
 use std::fmt::Write;
 use std::rc::Rc;
 
+use faultline_jobs::tasks::RaftRuns;
 use faultline_model::maths::interval::Share;
 use faultline_model::protocols::raft::trials::{N_RUNS, Trials, steps};
 use yew::prelude::*;
@@ -35,7 +36,8 @@ impl PartialEq for RunsProps {
 pub fn Runs(RunsProps { session }: &RunsProps) -> Html {
     let config = &session.config;
     let (protocol, setup) = (config.protocol(), config.for_trials());
-    let work = use_work((protocol, setup.clone()), || Some(Trials::new(protocol, setup)));
+    let work = use_work((protocol, setup.clone()), || Some(Trials::new(protocol, setup.clone())));
+    work.offer.shared(move |n_workers| RaftRuns::shared(protocol, &setup, n_workers), |lost| lost.concat());
     let lost = work.output.clone().unwrap_or_default();
     let said = match &work.output {
         Some(lost) if work.is_settled => words::lost_runs(Share { hits: lost.len() as u32, trials: N_RUNS }),

@@ -9,7 +9,7 @@ use super::controls::more;
 use super::curves::{even, moved, tokens};
 use super::overload::{Both, overloaded};
 use super::panels::{clients, figures, loads};
-use super::run::RebalancingRun;
+use super::run::{RebalancingRun, setups};
 use super::sampling::Curves;
 use super::settings::RebalancingConfig;
 use super::words;
@@ -21,6 +21,7 @@ use crate::kit::setting::Config;
 use crate::ui::challenges::challenges;
 use crate::ui::panel::{once_running, panel};
 use crate::ui::still::Still;
+use crate::work::Offer;
 
 type Rebalancing = Session<RebalancingConfig>;
 
@@ -32,6 +33,8 @@ pub struct RebalancingVisit {
     pub run: Rc<RebalancingRun>,
     pub curves: Option<Rc<Curves>>,
     pub frame: Frame,
+    /// The run of the present settings. It is offered to workers here, so that the first load has no code for them.
+    pub offer: Offer<RebalancingRun>,
 }
 
 static PANELS: Panels<RebalancingVisit> = Panels {
@@ -51,6 +54,8 @@ static PANELS: Panels<RebalancingVisit> = Panels {
 
 /// All that the lab offers.
 pub fn drawers(of: &RebalancingVisit) -> Html {
+    let (config, same) = (of.session.config.clone(), of.session.config.clone());
+    of.offer.shared(move |_| setups(&config), move |outcomes| RebalancingRun::joined(&same, outcomes));
     // Of two outcomes at one place, one is gone.
     let curves = of.curves.as_ref().map_or(0, |curves| Rc::as_ptr(curves) as usize);
     let stamp = format!("{} {curves} {}", of.shown.to_query(), Rc::as_ptr(&of.run) as usize);

@@ -53,6 +53,15 @@ impl RebalancingRun {
         job::run(Compare::new(config))
     }
 
+    /// The same from what came of each of its [`setups`].
+    pub fn joined(config: &RebalancingConfig, outcomes: Vec<Result<RebalanceOutcome, Fault>>) -> RebalancingRun {
+        let mut compare = Compare::new(config);
+        for ((_, kind), outcome) in KINDS.iter().zip(outcomes) {
+            compare.finish(*kind, &setup(config, *kind), outcome);
+        }
+        RebalancingRun { config: compare.config, sides: compare.sides }
+    }
+
     /// Its own configuration, with what is only looked at as the page has it now.
     pub fn shown_as(&self, now: &RebalancingConfig) -> RebalancingConfig {
         let at = self.config.changes.len().saturating_sub(1).min(now.at);
@@ -155,6 +164,11 @@ pub struct Scaled {
     scale: u64,
 }
 
+/// The plans of all schemes, which need nothing of each other.
+pub fn setups(config: &RebalancingConfig) -> Vec<Setup> {
+    KINDS.iter().map(|(_, kind)| setup(config, *kind).setup).collect()
+}
+
 /// A plan's setup under a scheme.
 pub fn setup(config: &RebalancingConfig, kind: Kind) -> Scaled {
     let nodes = config.nodes();
@@ -254,6 +268,13 @@ pub fn clients(config: &RebalancingConfig, side: &Side) -> Option<Vec<[u16; 2]>>
 mod tests {
     use super::*;
     use crate::kit::setting::Config;
+
+    #[test]
+    fn schemes_that_are_worked_out_apart_give_the_same_run() {
+        let config = RebalancingConfig::from_query("n=4&keys=100&gb=1000000&scheme=jump&do=add;remove+n1").0;
+        let outcomes = setups(&config).iter().map(|setup| plan(setup).map(job::run)).collect();
+        assert_eq!(RebalancingRun::joined(&config, outcomes), RebalancingRun::of(&config));
+    }
 
     #[test]
     fn few_keys_may_weigh_any_amount() {

@@ -58,6 +58,7 @@ pub fn RebalancingLab() -> Html {
         run: run.clone(),
         curves: curves.output.clone(),
         frame: frame.clone(),
+        offer: work.offer.clone(),
     };
     let stage = stage(&session, &shown, &run, scene, &work, frame.room.is_narrow);
     let controls = settings(&session);

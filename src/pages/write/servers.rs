@@ -8,13 +8,11 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use faultline_script::ask::Answer;
-use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
-use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
+use wasm_bindgen::JsValue;
 use yew::Callback;
 
-use crate::browser;
+use crate::work::thread::{self, Thread};
 
 /// Where the script of the servers is, from the folder of the program.
 const SCRIPT: &str = "worker/worker.js";
@@ -33,14 +31,9 @@ pub struct Servers(Rc<Inner>);
 
 #[derive(Default)]
 struct Inner {
-    running: RefCell<Option<Running>>,
+    running: RefCell<Option<Thread>>,
     n_asked: Cell<u32>,
     asked: RefCell<Vec<Asked>>,
-}
-
-struct Running {
-    worker: Worker,
-    _listeners: [EventListener; 2],
 }
 
 struct Asked {
@@ -49,12 +42,6 @@ struct Asked {
     is_long: bool,
     on_answer: OnAnswer,
     patience: Timeout,
-}
-
-impl Drop for Running {
-    fn drop(&mut self) {
-        self.worker.terminate();
-    }
 }
 
 impl Servers {
@@ -86,9 +73,9 @@ impl Servers {
     fn post(&self, text: &str) -> bool {
         let mut running = self.0.running.borrow_mut();
         if running.is_none() {
-            *running = Running::start(&self.0);
+            *running = start(&self.0);
         }
-        running.as_ref().is_some_and(|running| running.worker.post_message(&JsValue::from_str(text)).is_ok())
+        running.as_ref().is_some_and(|running| running.post(&JsValue::from_str(text)))
     }
 }
 
@@ -102,23 +89,15 @@ fn patience(inner: &Rc<Inner>) -> Timeout {
     })
 }
 
-impl Running {
-    fn start(inner: &Rc<Inner>) -> Option<Running> {
-        let options = WorkerOptions::new();
-        options.set_type(WorkerType::Module);
-        let worker = Worker::new_with_options(&address()?, &options).ok()?;
-        let listen = |name: &'static str, hear: fn(&Rc<Inner>, Option<String>)| {
-            let inner = Rc::downgrade(inner);
-            EventListener::new(&worker, name, move |event| {
-                let said = event.dyn_ref::<MessageEvent>().and_then(|event| event.data().as_string());
-                if let Some(inner) = inner.upgrade() {
-                    hear(&inner, said);
-                }
-            })
-        };
-        let listeners = [listen("message", hear), listen("error", |inner, _| inner.give_up())];
-        Some(Running { worker, _listeners: listeners })
-    }
+/// Starts the servers. In the site in one file, `static/single.js` stands in for their thread.
+fn start(inner: &Rc<Inner>) -> Option<Thread> {
+    let inner = Rc::downgrade(inner);
+    let on_said = move |said: JsValue| {
+        if let Some(inner) = inner.upgrade() {
+            hear(&inner, said.as_string());
+        }
+    };
+    Thread::start(&(thread::folder()? + SCRIPT), Rc::new(on_said))
 }
 
 /// The program of the page as its own servers, where it has all parts in it.
@@ -183,16 +162,4 @@ impl Inner {
         let asked = self.asked.take();
         asked.into_iter().for_each(|asked| asked.on_answer.emit(None));
     }
-}
-
-/// Where the servers' script is: beside the program, whose place the page's own script names.
-fn address() -> Option<String> {
-    const PROGRAM: &str = "script[data-js]";
-    let script = browser::document()?.query_selector(PROGRAM).ok()??;
-    let program = script.get_attribute("data-js")?;
-    // In the site in one file there are no folders, and `static/single.js` needs no address.
-    let Some(assets) = program.find("assets/") else { return Some(SCRIPT.to_owned()) };
-    // The address of the page has changed since then, and that of the site's root has not.
-    let (folder, _) = program.get(assets..)?.rsplit_once('/')?;
-    Some(format!("{}{folder}/{SCRIPT}", browser::named_address("data-root")?.href()))
 }

@@ -108,6 +108,11 @@ impl FromStr for Word {
 }
 
 impl Word {
+    /// The word of one small letter.
+    pub(crate) fn letter(letter: u8) -> Word {
+        Word(u64::from(letter).to_le_bytes())
+    }
+
     /// Its text.
     pub fn as_str(&self) -> &str {
         let end = self.0.iter().position(|byte| *byte == 0).unwrap_or(WORD_MAX);

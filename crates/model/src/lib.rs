@@ -4,6 +4,7 @@
 //!
 #![doc = include_str!("../README.md")]
 
+mod agenda;
 pub mod alarm;
 pub mod caching;
 pub mod checks;

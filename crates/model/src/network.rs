@@ -12,7 +12,7 @@ use rand_xoshiro::rand_core::Rng;
 
 use crate::ids::Endpoint;
 use crate::maths::latency::{Latency, Leg};
-use crate::prng::{Stream, stream};
+use crate::prng::{Stream, named};
 use crate::step::Links;
 use crate::tick::Tick;
 
@@ -68,8 +68,12 @@ impl Sites {
 
 impl NetworkSetup {
     /// How much longer a message takes because its ends are far apart.
+    #[inline(always)]
     fn apart(&self, from: Endpoint, to: Endpoint) -> Tick {
-        self.sites.filter(|sites| sites.of(from) != sites.of(to)).map_or(Tick::ZERO, |sites| sites.between)
+        match self.sites {
+            Some(sites) if sites.of(from) != sites.of(to) => sites.between,
+            _ => Tick::ZERO,
+        }
     }
 }
 
@@ -101,8 +105,9 @@ pub(crate) struct Ride {
 #[derive(Debug)]
 struct Link {
     latency: Stream,
-    loss: Stream,
-    duplication: Stream,
+    /// Only where the chance is above 0. These streams serve nothing else.
+    loss: Option<Stream>,
+    duplication: Option<Stream>,
     latest: Tick,
 }
 
@@ -113,7 +118,7 @@ pub(crate) struct Network {
     seed: u64,
     n_replicas: usize,
     /// By sender and receiver, for replicas; made at the first message.
-    links: Vec<Option<Box<Link>>>,
+    links: Box<[Option<Box<Link>>]>,
     /// A bit for each receiver, by sender.
     cut: [u64; Endpoint::COUNT],
     held: [u64; Endpoint::COUNT],
@@ -141,9 +146,17 @@ impl Network {
         let (Endpoint::Replica(sender), Endpoint::Replica(receiver)) = (from, to) else {
             return Ride { delay: self.setup.client_delay + slow, is_lost: false, copy: None };
         };
-        let setup = self.setup;
-        let is_remote = sender != receiver;
-        let Link { latency, loss, duplication, latest } = self.link(sender, receiver);
+        let (setup, seed, is_remote) = (&self.setup, self.seed, sender != receiver);
+        let link = &mut self.links[usize::from(sender) * self.n_replicas + usize::from(receiver)];
+        let Link { latency, loss, duplication, latest } = &mut **link.get_or_insert_with(|| {
+            let luck = |purpose| luck(seed, purpose, sender, Some(receiver));
+            Box::new(Link {
+                latency: luck("latency"),
+                loss: (setup.loss_ppm > 0).then(|| luck("loss")),
+                duplication: (setup.duplication_ppm > 0).then(|| luck("duplication")),
+                latest: Tick::ZERO,
+            })
+        });
         let mut in_order = |delay: Tick| {
             if !setup.is_fifo {
                 return delay;
@@ -152,31 +165,18 @@ impl Network {
             *latest - now
         };
         let delay = in_order(setup.latency.draw(leg, is_remote, latency) + slow);
-        let is_lost = strikes(setup.loss_ppm, loss);
+        let is_lost = strikes(setup.loss_ppm, loss).is_some();
         let copy = strikes(setup.duplication_ppm, duplication)
-            .then(|| in_order(setup.latency.draw(leg, is_remote, duplication) + slow));
+            .map(|stream| in_order(setup.latency.draw(leg, is_remote, stream) + slow));
         Ride { delay, is_lost, copy }
     }
 
-    fn link(&mut self, sender: u8, receiver: u8) -> &mut Link {
-        let seed = self.seed;
-        let at = usize::from(sender) * self.n_replicas + usize::from(receiver);
-        self.links[at].get_or_insert_with(|| {
-            let id = format!("r{sender}>r{receiver}");
-            let stream = |purpose| stream(seed, purpose, &id);
-            Box::new(Link {
-                latency: stream("latency"),
-                loss: stream("loss"),
-                duplication: stream("duplication"),
-                latest: Tick::ZERO,
-            })
-        })
-    }
-
+    #[inline(always)]
     pub fn is_cut(&self, from: Endpoint, to: Endpoint) -> bool {
         self.cut[from.index()] >> to.index() & 1 == 1
     }
 
+    #[inline(always)]
     pub fn is_held(&self, from: Endpoint, to: Endpoint) -> bool {
         self.held[from.index()] >> to.index() & 1 == 1
     }
@@ -208,9 +208,27 @@ impl Network {
     }
 }
 
-/// Whether a chance of so many millionths comes true. The stream serves nothing else, so a chance of 0 draws nothing.
-fn strikes(ppm: u32, stream: &mut Stream) -> bool {
-    ppm > 0 && stream.next_u64() % 1_000_000 < u64::from(ppm)
+/// The stream of a chance of so many millionths, if the chance comes true.
+#[inline(always)]
+fn strikes(ppm: u32, stream: &mut Option<Stream>) -> Option<&mut Stream> {
+    let stream = stream.as_mut()?;
+    (stream.next_u64() % 1_000_000 < u64::from(ppm)).then_some(stream)
+}
+
+/// The stream of a replica, named `r0`, or of its link to another one, named `r0>r1`. The name is not formatted, since
+/// a search needs a dozen streams for each of its short runs.
+pub(crate) fn luck(seed: u64, purpose: &str, replica: u8, to: Option<u8>) -> Stream {
+    let mut hash = named(seed, purpose);
+    let mut take = |before: &[u8], number: u8| {
+        hash.bytes(before);
+        let digits = [b'0' + number / 100, b'0' + number / 10 % 10, b'0' + number % 10];
+        hash.bytes(&digits[usize::from(number < 100) + usize::from(number < 10)..]);
+    };
+    take(b"r", replica);
+    if let Some(to) = to {
+        take(b">r", to);
+    }
+    hash.stream()
 }
 
 /// Every directed link of a group of links.
@@ -229,6 +247,20 @@ pub fn each(links: &Links, on_link: &mut dyn FnMut(Endpoint, Endpoint)) {
                     all(right, left);
                 }
             }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::prng::stream;
+
+    #[test]
+    fn replicas_and_links_have_the_streams_of_their_names() {
+        for id in 0..=u8::MAX {
+            assert_eq!(luck(7, "replica", id, None), stream(7, "replica", &format!("r{id}")));
+            assert_eq!(luck(7, "loss", id, Some(!id)), stream(7, "loss", &format!("r{id}>r{}", !id)));
         }
     }
 }

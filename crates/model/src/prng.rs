@@ -17,12 +17,18 @@ pub type Stream = Xoshiro256PlusPlus;
 
 /// The stream for one id and purpose under a seed; equal arguments give equal streams everywhere.
 pub fn stream(seed: u64, purpose: &str, id: &str) -> Stream {
+    let mut hash = named(seed, purpose);
+    hash.bytes(id.as_bytes());
+    hash.stream()
+}
+
+/// The hash of a stream's name up to its id.
+pub(crate) fn named(seed: u64, purpose: &str) -> Fnv1a {
     let mut hash = Fnv1a::default();
     hash.bytes(&seed.to_le_bytes());
     hash.bytes(purpose.as_bytes());
     hash.bytes(&[0]);
-    hash.bytes(id.as_bytes());
-    Stream::seed_from_u64(hash.value())
+    hash
 }
 
 /// A uniform draw from 1 to 2^53: divided by 2^53, it lies in (0, 1].
@@ -56,6 +62,11 @@ impl Fnv1a {
     /// The hash of all that was taken in.
     pub fn value(self) -> u64 {
         self.0
+    }
+
+    /// The stream that it seeds.
+    pub(crate) fn stream(self) -> Stream {
+        Stream::seed_from_u64(self.0)
     }
 
     /// The hash with every bit depending on all (SplitMix64's last step), so that its first 35 stand for it.

@@ -24,7 +24,8 @@ pub trait Protocol: Sized {
     type Note: Display;
     /// What a timer means; `()` for a protocol that sets none.
     type Timer;
-    /// The state of a replica, volatile and durable.
+    /// The state of a replica, volatile and durable. A search through [long stories](crate::counterexample::Long) puts
+    /// it back by `clone_from` after each step, and is quicker if that keeps the room of its lists.
     type Replica: Clone;
 
     /// A replica at the start of the run.
@@ -162,6 +163,18 @@ pub enum Effect<P: Protocol> {
 #[deprecated(note = "now `Effect`")]
 pub type Wish<P> = Effect<P>;
 
+/// Takes each effect as soon as a replica asks for it. Keeping effects for later would copy each of them twice.
+pub(crate) trait Effects<P: Protocol> {
+    fn carry_out(&mut self, replica: u8, effect: Effect<P>);
+}
+
+/// Keeps them, for code that looks at them after the handler.
+impl<P: Protocol> Effects<P> for Vec<Effect<P>> {
+    fn carry_out(&mut self, _: u8, effect: Effect<P>) {
+        self.push(effect);
+    }
+}
+
 /// Where a handler puts the effects that it asks for.
 pub struct Outbox<'a, P: Protocol> {
     /// This replica.
@@ -171,43 +184,43 @@ pub struct Outbox<'a, P: Protocol> {
     /// What this replica's clock shows.
     pub clock: Tick,
     pub(crate) luck: &'a mut Stream,
-    pub(crate) effects: &'a mut Vec<Effect<P>>,
+    pub(crate) effects: &'a mut dyn Effects<P>,
 }
 
 impl<P: Protocol> Outbox<'_, P> {
     /// Sends to another replica.
     pub fn send(&mut self, to: u8, message: P::Message) {
-        self.effects.push(Effect::Send(to, message));
+        self.effects.carry_out(self.me, Effect::Send(to, message));
     }
 
     /// Answers a client.
     pub fn answer(&mut self, client: u8, answer: Answer) {
-        self.effects.push(Effect::Answer(client, answer));
+        self.effects.carry_out(self.me, Effect::Answer(client, answer));
     }
 
     /// Sets a timer that runs out after `delay`.
     pub fn timer(&mut self, delay: Tick, timer: P::Timer) {
-        self.effects.push(Effect::Timer(delay, timer));
+        self.effects.carry_out(self.me, Effect::Timer(delay, timer));
     }
 
     /// Sets a timer of something that goes on for ever; the run does not wait for it.
     pub fn background(&mut self, delay: Tick, timer: P::Timer) {
-        self.effects.push(Effect::Background(delay, timer));
+        self.effects.carry_out(self.me, Effect::Background(delay, timer));
     }
 
     /// Says what was decided.
     pub fn note(&mut self, note: P::Note) {
-        self.effects.push(Effect::Note(note));
+        self.effects.carry_out(self.me, Effect::Note(note));
     }
 
     /// Says that this replica leads from now on, in a term.
     pub fn lead(&mut self, term: u16) {
-        self.effects.push(Effect::Lead(term));
+        self.effects.carry_out(self.me, Effect::Lead(term));
     }
 
     /// Says that this replica does not lead any more.
     pub fn follow(&mut self) {
-        self.effects.push(Effect::Follow);
+        self.effects.carry_out(self.me, Effect::Follow);
     }
 
     /// A time of this distribution, from this replica's own luck.

@@ -12,17 +12,20 @@
 //! What a timer of the background (such as anti-entropy) sets off belongs to the background, and does not keep the run
 //! going: a run ends when all else is done and the background has had [`Setup::settle`] since then. What is on its way
 //! at that time still arrives. A limit on time and events ends the other runs.
+//!
+//! The site is compiled for size, and then even the smallest function stays a call. So those that each message passes
+//! through are marked to be inlined.
 
-use std::cmp::Ordering;
-use std::collections::{BinaryHeap, VecDeque};
+use std::collections::VecDeque;
 
+use crate::agenda::{Agenda, Due};
 use crate::history::{Command, Operation, Outcome, Value};
 use crate::ids::{Endpoint, MessageId, OpId, Word};
 use crate::living::{Going, Moment, Round};
 use crate::maths::latency::Leg;
-use crate::network::{Network, NetworkSetup, each};
-use crate::prng::{Stream, stream};
-use crate::protocol::{Answer, Effect, Holding, Origin, Outbox, Protocol, Request};
+use crate::network::{Network, NetworkSetup, each, luck};
+use crate::prng::Stream;
+use crate::protocol::{Answer, Effect, Effects, Holding, Origin, Outbox, Protocol, Request};
 use crate::step::{Action, Ask, Step, Wait};
 use crate::tick::Tick;
 use crate::trace::{Event, EventKind, Fate, Journey, Payload, Trace};
@@ -32,6 +35,8 @@ use crate::version::VersionVector;
 pub const EVENTS_MAX: usize = 2_000_000;
 /// The latest virtual time of a run: ten minutes.
 pub const TIME_MAX: Tick = Tick(600 * Tick::SECOND.0);
+/// How many messages a trace has room for at first: a search makes many runs, and most of them have fewer.
+const MESSAGES_AT_FIRST: usize = 128;
 
 /// Everything that a run depends on, besides its protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -85,36 +90,6 @@ impl Default for Setup {
     }
 }
 
-/// What is to come, in 16 bytes, since a run spends much of its time in the queue. The earliest is the greatest.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Entry {
-    /// The time in microseconds, which is at most [`TIME_MAX`] and one, and then a number: steps have their place in
-    /// the scenario, all else comes behind them in the order of asking. So no two are equal.
-    key: u64,
-    due: Due,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Due {
-    Step(u16),
-    Arrival {
-        message: MessageId,
-        is_background: bool,
-    },
-    /// A timer of a replica, by its place among the timers.
-    Timer {
-        replica: u8,
-        timer: u32,
-        is_background: bool,
-    },
-    /// A client's patience with an operation ends.
-    GivesUp(OpId),
-    /// People who go on and on begin anew.
-    Round,
-    /// One of them has its turn, by its place in the round.
-    Turn(u8),
-}
-
 /// A timer that was set.
 struct Alarm<T> {
     /// How often its replica had crashed then: a crash drops all timers.
@@ -122,14 +97,13 @@ struct Alarm<T> {
     timer: T,
 }
 
-/// A replica with what the simulator knows about it.
-struct Node<P: Protocol> {
-    state: P::Replica,
+/// What the simulator knows about a replica.
+#[derive(Clone, Copy)]
+struct Node {
     is_up: bool,
     /// How often it has crashed.
     life: u32,
     skew_us: i64,
-    luck: Stream,
 }
 
 /// A client.
@@ -166,20 +140,20 @@ pub struct World<'a, P: Protocol> {
     /// Up to when things were let happen.
     until: Tick,
     network: Network,
-    nodes: Vec<Node<P>>,
+    nodes: Box<[Node]>,
+    /// What a handler gets: the state of each replica, and its luck.
+    states: Vec<(P::Replica, Stream)>,
+    /// Up to the last client that has asked anything.
     sessions: Vec<Session>,
-    queue: BinaryHeap<Entry>,
-    /// The number of the next entry that is no step.
-    next_number: u32,
-    /// How many entries of the queue keep the run alive.
-    n_alive: usize,
-    /// When the last of them was done.
+    queue: Agenda,
+    /// How many clients wait for an answer. Each counts as an entry that keeps the run alive.
+    n_open: usize,
+    /// When the last such entry was done.
     quiet_since: Tick,
     /// Whether what happens now was brought about by a timer of the background: then what it sends is background too.
     is_background: bool,
     timers: Vec<Option<Alarm<P::Timer>>>,
     free_timers: Vec<u32>,
-    effects: Vec<Effect<P>>,
     /// Messages at doors that are shut, in order of arrival.
     at_doors: Vec<MessageId>,
     /// Messages that are held one by one.
@@ -195,11 +169,7 @@ pub struct World<'a, P: Protocol> {
 
 /// Runs a scenario to its end.
 pub fn run<P: Protocol>(protocol: &P, setup: &Setup) -> Run<P> {
-    let mut world = World::new(protocol, setup);
-    world.advance(TIME_MAX);
-    // Whoever is still waiting then waits for ever.
-    world.trace.is_cut_short |= world.n_alive > 0;
-    world.finish()
+    World::new(protocol, setup).run_out()
 }
 
 /// The run as it is at a time: exactly the beginning of [`run`]'s.
@@ -231,38 +201,31 @@ impl<P: Protocol> Run<P> {
 impl<'a, P: Protocol> World<'a, P> {
     /// The cluster before the first step.
     pub fn new(protocol: &'a P, setup: &'a Setup) -> World<'a, P> {
-        let node = |id: u8| Node {
-            state: protocol.replica(id),
-            is_up: true,
-            life: 0,
-            skew_us: 0,
-            luck: stream(setup.seed, "replica", &Endpoint::Replica(id).to_string()),
-        };
+        let state = |id: u8| (protocol.replica(id), luck(setup.seed, "replica", id, None));
         let mut world = World {
             protocol,
             setup,
             now: Tick::ZERO,
             until: Tick::ZERO,
             network: Network::new(setup.network, setup.seed, setup.n_replicas),
-            nodes: (0..setup.n_replicas).map(node).collect(),
-            sessions: (0..setup.n_clients).map(|client| Session::at(setup.own_replica(client))).collect(),
-            queue: BinaryHeap::new(),
-            next_number: setup.steps.len() as u32,
-            n_alive: 0,
+            nodes: vec![Node { is_up: true, life: 0, skew_us: 0 }; setup.n_replicas.into()].into(),
+            states: (0..setup.n_replicas).map(state).collect(),
+            sessions: Vec::new(),
+            queue: Agenda::new(setup.steps.len()),
+            n_open: 0,
             quiet_since: Tick::ZERO,
             is_background: false,
             timers: Vec::new(),
             free_timers: Vec::new(),
-            effects: Vec::new(),
             at_doors: Vec::new(),
             held_alone: Vec::new(),
             going: None,
             leader: (0, 0),
             touched: 0,
             trace: Trace {
-                events: Vec::new(),
-                journeys: Vec::new(),
-                parcels: Vec::new(),
+                events: Vec::with_capacity(2 * MESSAGES_AT_FIRST),
+                journeys: Vec::with_capacity(MESSAGES_AT_FIRST),
+                parcels: Vec::with_capacity(MESSAGES_AT_FIRST),
                 notes: Vec::new(),
                 operations: Vec::new(),
                 steps: setup.steps.clone(),
@@ -273,7 +236,7 @@ impl<'a, P: Protocol> World<'a, P> {
             },
         };
         for (number, step) in (0..).zip(&setup.steps) {
-            world.expect_step(step.at, number);
+            world.queue.add(step.at, Due::Step(number));
         }
         (0..setup.n_replicas)
             .for_each(|replica| world.handle(replica, |protocol, state, out| protocol.on_start(state, out)));
@@ -295,31 +258,30 @@ impl<'a, P: Protocol> World<'a, P> {
             while touched != 0 {
                 let replica = touched.trailing_zeros() as u8;
                 touched &= touched - 1;
-                let node = &self.nodes[usize::from(replica)];
-                watch(&Moment { at: self.now, replica, is_up: node.is_up, state: &node.state });
+                let (node, (state, _)) = (self.nodes[usize::from(replica)], &self.states[usize::from(replica)]);
+                watch(&Moment { at: self.now, replica, is_up: node.is_up, state });
             }
         }
     }
 
     /// Lets the next thing happen, unless it is later; whether there was any.
     fn take_next(&mut self, until: Tick) -> bool {
-        let Some(entry) = self.queue.peek().copied().filter(|entry| entry.at() <= until) else { return false };
-        let (at, due) = (entry.at(), entry.due);
+        let Some((at, due)) = self.queue.first().filter(|(at, _)| *at <= until) else { return false };
         if self.is_over(at) && !matches!(due, Due::Arrival { .. }) {
-            self.queue.pop();
+            self.queue.remove_first();
             return true;
         }
         if at > TIME_MAX || self.trace.events.len() >= self.setup.n_events_max.min(EVENTS_MAX) {
             (self.trace.is_cut_short, self.until) = (true, self.now);
             return false;
         }
-        self.queue.pop();
+        self.queue.remove_first();
         self.now = at;
         self.is_background = due.is_background();
         self.happen(due);
         self.is_background = false;
         if due.keeps_alive() {
-            self.n_alive -= 1;
+            self.queue.n_alive -= 1;
             self.quiet_since = at;
         }
         true
@@ -328,9 +290,9 @@ impl<'a, P: Protocol> World<'a, P> {
     /// Lets everything happen until only the background has anything to do, and clients that wait for an answer: what
     /// is on its way has arrived, and no time-out has passed for want of it.
     pub(crate) fn advance_until_calm(&mut self) {
-        while self.n_alive > self.sessions.iter().filter(|session| session.open.is_some()).count() {
-            match self.queue.peek() {
-                Some(next) if !self.trace.is_cut_short => self.advance(next.at()),
+        while self.queue.n_alive > self.n_open {
+            match self.queue.first() {
+                Some((at, _)) if !self.trace.is_cut_short => self.advance(at),
                 _ => break,
             }
         }
@@ -343,53 +305,60 @@ impl<'a, P: Protocol> World<'a, P> {
 
     /// Whether a client waits for an answer.
     pub(crate) fn is_awaited(&self) -> bool {
-        self.sessions.iter().any(|session| session.open.is_some())
+        self.n_open > 0
     }
 
     /// Whether even the background has had its time.
+    #[inline(always)]
     fn is_over(&self, at: Tick) -> bool {
-        self.n_alive == 0 && at > self.quiet_since + self.setup.settle
+        self.queue.n_alive == 0 && at > self.quiet_since + self.setup.settle
     }
 
     /// The replicas as they are now, and whether each is up.
     pub fn replicas(&self) -> impl Iterator<Item = (&P::Replica, bool)> {
-        self.nodes.iter().map(|node| (&node.state, node.is_up))
+        self.states.iter().zip(&self.nodes).map(|((state, _), node)| (state, node.is_up))
+    }
+
+    /// When the run ends if it is ended here.
+    pub(crate) fn end(&self) -> Tick {
+        let quiet = if self.queue.n_alive == 0 { self.quiet_since + self.setup.settle } else { self.until };
+        self.now.max(quiet.min(self.until))
+    }
+
+    /// Lets all the rest happen.
+    pub(crate) fn run_out(mut self) -> Run<P> {
+        self.advance(TIME_MAX);
+        // Whoever is still waiting then waits for ever.
+        self.trace.is_cut_short |= self.queue.n_alive > 0;
+        self.finish()
     }
 
     /// Ends the run here.
     pub fn finish(mut self) -> Run<P> {
-        let quiet = if self.n_alive == 0 { self.quiet_since + self.setup.settle } else { self.until };
-        self.trace.end = self.now.max(quiet.min(self.until));
-        Run { trace: self.trace, replicas: self.nodes.into_iter().map(|node| (node.state, node.is_up)).collect() }
+        self.trace.end = self.end();
+        let mut is_up = self.nodes.iter().map(|node| node.is_up);
+        let replicas = self.states.into_iter().map(|(state, _)| (state, is_up.next() == Some(true))).collect();
+        Run { trace: self.trace, replicas }
     }
 
-    fn expect(&mut self, at: Tick, due: Due) {
-        self.n_alive += usize::from(due.keeps_alive());
-        self.queue.push(Entry::new(at, self.next_number, due));
-        self.next_number += 1;
-    }
-
-    /// A step has one entry at a time, however often it is repeated.
-    fn expect_step(&mut self, at: Tick, number: u16) {
-        self.n_alive += 1;
-        self.queue.push(Entry::new(at, number.into(), Due::Step(number)));
-    }
-
+    #[inline(always)]
     fn expect_arrival(&mut self, message: MessageId, delay: Tick) {
         let is_background = self.is_background;
-        self.expect(self.now + delay, Due::Arrival { message, is_background });
+        self.queue.add(self.now + delay, Due::Arrival { message, is_background });
     }
 
+    #[inline(always)]
     fn tell(&mut self, what: EventKind) {
-        self.trace.events.push(Event { at: self.now, what });
+        record(&mut self.trace.events, self.now, what);
     }
 
+    #[inline(always)]
     fn happen(&mut self, due: Due) {
         match due {
             Due::Step(step) => self.on_step(step),
             Due::Arrival { message, .. } => self.on_arrival(message),
             Due::Timer { replica, timer, .. } => {
-                let alarm = self.timers[timer as usize].take();
+                let alarm = nth(&mut self.timers, timer).take();
                 self.free_timers.push(timer);
                 let node = &self.nodes[usize::from(replica)];
                 if let Some(Alarm { timer, .. }) = alarm.filter(|alarm| node.is_up && node.life == alarm.life) {
@@ -408,32 +377,18 @@ impl<'a, P: Protocol> World<'a, P> {
 
     /// Calls a handler of a replica and does what it wants.
     fn handle(&mut self, replica: u8, call: impl FnOnce(&P, &mut P::Replica, &mut Outbox<P>)) {
-        self.call(replica, call);
-        self.grant_all(replica);
-    }
-
-    /// Calls a handler of a replica; the effects that it asks for are then in `effects`.
-    fn call(&mut self, replica: u8, call: impl FnOnce(&P, &mut P::Replica, &mut Outbox<P>)) {
         self.touched |= 1 << replica;
-        let node = &mut self.nodes[usize::from(replica)];
-        let mut out = Outbox {
-            me: replica,
-            n_replicas: self.setup.n_replicas,
-            clock: Tick(self.now.0.saturating_add_signed(node.skew_us)),
-            luck: &mut node.luck,
-            effects: &mut self.effects,
-        };
-        call(self.protocol, &mut node.state, &mut out);
+        let clock = Tick(self.now.0.saturating_add_signed(self.nodes[usize::from(replica)].skew_us));
+        let (protocol, n_replicas) = (self.protocol, self.setup.n_replicas);
+        // The states are set aside while the handler has one of them, since its effects change the rest of the world.
+        let mut states = std::mem::take(&mut self.states);
+        let (state, luck) = nth(&mut states, replica.into());
+        call(protocol, state, &mut Outbox { me: replica, n_replicas, clock, luck, effects: self });
+        self.states = states;
     }
+}
 
-    fn grant_all(&mut self, replica: u8) {
-        let mut effects = std::mem::take(&mut self.effects);
-        for effect in effects.drain(..) {
-            self.carry_out(replica, effect);
-        }
-        self.effects = effects;
-    }
-
+impl<P: Protocol> Effects<P> for World<'_, P> {
     fn carry_out(&mut self, replica: u8, effect: Effect<P>) {
         let me = Endpoint::Replica(replica);
         match effect {
@@ -456,18 +411,21 @@ impl<'a, P: Protocol> World<'a, P> {
             Effect::Follow => self.tell(EventKind::Follows { replica }),
         }
     }
+}
 
+// Timers and messages.
+impl<P: Protocol> World<'_, P> {
     fn set_timer(&mut self, replica: u8, delay: Tick, timer: P::Timer, is_background: bool) {
         let life = self.nodes[usize::from(replica)].life;
         let place = self.free_timers.pop().unwrap_or_else(|| {
             self.timers.push(None);
             (self.timers.len() - 1) as u32
         });
-        self.timers[place as usize] = Some(Alarm { life, timer });
+        *nth(&mut self.timers, place) = Some(Alarm { life, timer });
         // A background timer without a pause would never let the time pass.
         let is_background = is_background || self.is_background;
         let delay = if is_background { delay.max(Tick(1)) } else { delay };
-        self.expect(self.now + delay, Due::Timer { replica, timer: place, is_background });
+        self.queue.add(self.now + delay, Due::Timer { replica, timer: place, is_background });
     }
 
     fn send(&mut self, from: Endpoint, to: Endpoint, leg: Leg, payload: Payload<P::Message>) {
@@ -491,43 +449,39 @@ impl<'a, P: Protocol> World<'a, P> {
         self.end_journey(message, fate);
     }
 
+    #[inline(always)]
     fn depart(&mut self, from: Endpoint, to: Endpoint, delay: Tick, payload: Payload<P::Message>) -> MessageId {
-        let message = MessageId(self.trace.journeys.len() as u32);
-        let due = self.now + delay;
-        let fate = Fate::Underway;
-        self.trace.journeys.push(Journey { from, to, sent: self.now, due, ended: None, fate, was_held: false });
         self.trace.parcels.push(payload);
-        self.tell(EventKind::Sent(message));
-        message
+        begin_journey(&mut self.trace.journeys, &mut self.trace.events, (from, to), self.now, delay)
     }
 
     fn end_journey(&mut self, message: MessageId, fate: Fate) {
-        let journey = &mut self.trace.journeys[message.0 as usize];
+        let journey = nth(&mut self.trace.journeys, message.0);
         (journey.ended, journey.fate) = (Some(self.now), fate);
         self.tell(if fate == Fate::Delivered { EventKind::Delivered(message) } else { EventKind::Lost(message) });
     }
 
     fn on_arrival(&mut self, message: MessageId) {
-        let journey = self.trace.journeys[message.0 as usize];
-        if journey.fate != Fate::Underway {
+        let Journey { from, to, fate, .. } = *nth(&mut self.trace.journeys, message.0);
+        if fate != Fate::Underway {
             return;
         }
-        if self.network.is_cut(journey.from, journey.to) {
+        if self.network.is_cut(from, to) {
             return self.end_journey(message, Fate::Cut);
         }
         let is_alone = !self.held_alone.is_empty() && self.held_alone.contains(&message);
-        if is_alone || self.network.is_held(journey.from, journey.to) {
+        if is_alone || self.network.is_held(from, to) {
             self.trace.journeys[message.0 as usize].was_held = true;
             self.at_doors.push(message);
             return self.tell(EventKind::Held(message));
         }
-        match journey.to {
+        match to {
             Endpoint::Replica(replica) if !self.nodes[usize::from(replica)].is_up => {
                 self.end_journey(message, Fate::Down);
             }
             Endpoint::Replica(replica) => {
                 self.end_journey(message, Fate::Delivered);
-                self.deliver(replica, journey.from, message);
+                self.deliver(replica, from, message);
             }
             Endpoint::Client(_) => {
                 self.end_journey(message, Fate::Delivered);
@@ -542,67 +496,62 @@ impl<'a, P: Protocol> World<'a, P> {
             going.on_work(replica);
         }
         let original = self.original(message);
-        if let Payload::Request(request) = &self.trace.parcels[original.0 as usize] {
+        // The payload is set aside while the handler reads it, since its effects make new ones.
+        let payload = std::mem::replace(nth(&mut self.trace.parcels, original.0), Payload::Copy(original));
+        if let Payload::Request(request) = &payload {
             let received = &mut self.trace.operations[request.op.0 as usize].received;
             *received = received.or(Some(self.now));
         }
-        // The payloads are set aside while the handler reads one of them, since its effects make new ones.
-        let payloads = std::mem::take(&mut self.trace.parcels);
-        self.call(replica, |protocol, state, out| match (&payloads[original.0 as usize], from) {
+        self.handle(replica, |protocol, state, out| match (&payload, from) {
             (Payload::Request(request), _) => protocol.on_request(state, request, out),
             (Payload::Peer(content), Endpoint::Replica(sender)) => protocol.on_message(state, sender, content, out),
             _ => {}
         });
-        self.trace.parcels = payloads;
-        self.grant_all(replica);
+        *nth(&mut self.trace.parcels, original.0) = payload;
     }
 
     /// The message that this one is a copy of, or itself.
+    #[inline(always)]
     fn original(&self, mut message: MessageId) -> MessageId {
-        while let Payload::Copy(of) = self.trace.parcels[message.0 as usize] {
-            message = of;
+        while let Some(Payload::Copy(of)) = self.trace.parcels.get(message.0 as usize) {
+            message = *of;
         }
         message
     }
 }
 
-impl Entry {
-    fn new(at: Tick, number: u32, due: Due) -> Entry {
-        // What is later than the latest time is never reached.
-        Entry { key: at.0.min(TIME_MAX.0 + 1) << 32 | u64::from(number), due }
-    }
-
-    fn at(self) -> Tick {
-        Tick(self.key >> 32)
-    }
+/// An item of a list. Where the program is compiled for size, indexing a `Vec` is a call, and indexing a slice is not.
+#[inline(always)]
+fn nth<T>(list: &mut [T], place: u32) -> &mut T {
+    &mut list[place as usize]
 }
 
-impl Ord for Entry {
-    fn cmp(&self, other: &Entry) -> Ordering {
-        other.key.cmp(&self.key)
-    }
+// These two do not depend on the protocol. So each is the only code that adds to its list, and the compiler builds the
+// item in its place. A copy of more than 32 bytes is a call out of WebAssembly.
+
+fn record(events: &mut Vec<Event>, at: Tick, what: EventKind) {
+    events.push(Event { at, what });
 }
 
-impl PartialOrd for Entry {
-    fn partial_cmp(&self, other: &Entry) -> Option<Ordering> {
-        Some(self.cmp(other))
-    }
-}
-
-impl Due {
-    fn is_background(self) -> bool {
-        matches!(self, Due::Timer { is_background: true, .. } | Due::Arrival { is_background: true, .. })
-    }
-
-    /// Whether the run waits for it. A client that waits keeps the run going by itself: see `invoke` and `conclude`.
-    fn keeps_alive(self) -> bool {
-        !self.is_background() && !matches!(self, Due::GivesUp(_))
-    }
+fn begin_journey(
+    journeys: &mut Vec<Journey>,
+    events: &mut Vec<Event>,
+    (from, to): (Endpoint, Endpoint),
+    sent: Tick,
+    delay: Tick,
+) -> MessageId {
+    let message = MessageId(journeys.len() as u32);
+    journeys.push(Journey { from, to, sent, due: sent + delay, ended: None, fate: Fate::Underway, was_held: false });
+    record(events, sent, EventKind::Sent(message));
+    message
 }
 
 // Clients.
 impl<P: Protocol> World<'_, P> {
     fn invoke(&mut self, ask: Ask) {
+        for client in self.sessions.len() as u8..ask.client + 1 {
+            self.sessions.push(Session::at(self.setup.own_replica(client)));
+        }
         let session = &mut self.sessions[usize::from(ask.client)];
         if session.open.is_some() {
             return session.waiting.push_back(ask);
@@ -628,11 +577,12 @@ impl<P: Protocol> World<'_, P> {
             outcome: Outcome::Pending,
             after,
         });
-        self.n_alive += 1;
+        self.queue.n_alive += 1;
+        self.n_open += 1;
         self.tell(EventKind::Invoked(op));
         let (from, to) = (Endpoint::Client(ask.client), Endpoint::Replica(replica));
         self.send(from, to, Leg::Read, Payload::Request(request.into()));
-        self.expect(self.now + self.setup.patience, Due::GivesUp(op));
+        self.queue.add(self.now + self.setup.patience, Due::GivesUp(op));
     }
 
     fn on_answer(&mut self, message: MessageId) {
@@ -664,7 +614,8 @@ impl<P: Protocol> World<'_, P> {
         session.open = None;
         // Whoever does not answer is taken for down.
         session.has_doubts = operation.outcome == Outcome::TimedOut && operation.replica == session.at;
-        self.n_alive -= 1;
+        self.queue.n_alive -= 1;
+        self.n_open -= 1;
         self.quiet_since = self.now;
         let next = session.waiting.pop_front();
         self.tell(EventKind::Returned(op));
@@ -675,7 +626,7 @@ impl<P: Protocol> World<'_, P> {
             let (turns, round) = going.on_end(op, self.now);
             self.expect_turns(turns);
             if let Some(at) = round {
-                self.expect(at, Due::Round);
+                self.queue.add(at, Due::Round);
             }
         }
     }
@@ -692,7 +643,7 @@ impl<'a, P: Protocol> World<'a, P> {
             }
             None => {
                 self.going = Some(Going::new(protocol, round, self.setup.n_replicas));
-                self.expect(self.now, Due::Round);
+                self.queue.add(self.now, Due::Round);
             }
         }
     }
@@ -713,7 +664,7 @@ impl<'a, P: Protocol> World<'a, P> {
     }
 
     fn expect_turns(&mut self, turns: Vec<(Tick, u8)>) {
-        turns.into_iter().for_each(|(at, place)| self.expect(at, Due::Turn(place)));
+        turns.into_iter().for_each(|(at, place)| self.queue.add(at, Due::Turn(place)));
     }
 
     fn on_turn(&mut self, place: u8) {
@@ -788,12 +739,11 @@ impl Session {
 impl<P: Protocol> World<'_, P> {
     fn on_step(&mut self, number: u16) {
         let step = &self.setup.steps[usize::from(number)];
-        let action = step.deed.clone();
         if let Some(next) = step.next(self.now) {
-            self.expect_step(next, number);
+            self.queue.add(next, Due::Step(number));
         }
         self.tell(EventKind::Step(number));
-        match action {
+        match step.deed {
             Action::Crash(replica) => self.crash(replica),
             Action::Restart(replica) => self.restart(replica),
             Action::Stand(replica) => {
@@ -807,21 +757,21 @@ impl<P: Protocol> World<'_, P> {
                     node.skew_us = by;
                 }
             }
-            Action::Partition(links) => self.network.partition(&links),
-            Action::Heal(links) => self.network.heal(links.as_ref()),
-            Action::Hold(Wait::Links(links)) => self.network.hold(&links),
+            Action::Partition(ref links) => self.network.partition(links),
+            Action::Heal(ref links) => self.network.heal(links.as_ref()),
+            Action::Hold(Wait::Links(ref links)) => self.network.hold(links),
             Action::Hold(Wait::Message(message)) => self.held_alone.push(message),
-            Action::Release(wait) => self.release(wait.as_ref()),
+            Action::Release(ref wait) => self.release(wait.as_ref()),
             Action::Drop(message) => {
                 if self.is_underway(message) {
                     self.end_journey(message, Fate::Dropped);
                 }
             }
             Action::Duplicate(message) => self.duplicate(message),
-            Action::Ask(ask) => {
+            Action::Ask(ref ask) => {
                 let is_there = ask.replica.is_none_or(|replica| replica < self.setup.n_replicas);
                 if is_there && ask.client < self.setup.n_clients {
-                    self.invoke(ask);
+                    self.invoke(ask.clone());
                 }
             }
         }
@@ -832,7 +782,7 @@ impl<P: Protocol> World<'_, P> {
         node.is_up = false;
         node.life += 1;
         self.touched |= 1 << replica;
-        self.protocol.on_crash(&mut node.state);
+        self.protocol.on_crash(&mut self.states[usize::from(replica)].0);
     }
 
     fn restart(&mut self, replica: u8) {

@@ -14,11 +14,23 @@ use faultline_model::version::VersionVector;
 pub struct Copies;
 
 /// A server.
-#[derive(Clone, Debug, Default)]
+#[derive(Debug, Default)]
 pub struct Server {
     held: Vec<OpId>,
     /// Writes that nobody else has confirmed, each with its client.
     open: Vec<(OpId, u8)>,
+}
+
+impl Clone for Server {
+    fn clone(&self) -> Server {
+        Server { held: self.held.clone(), open: self.open.clone() }
+    }
+
+    /// Keeps the room that it has, as Raft's server does.
+    fn clone_from(&mut self, other: &Server) {
+        self.held.clone_from(&other.held);
+        self.open.clone_from(&other.open);
+    }
 }
 
 #[derive(Debug)]

@@ -58,7 +58,7 @@ impl<P: Protocol> Observed<P> {
                 watched.before.push((write, before.clone()));
             }
         }
-        out.effects.extend(effects.into_iter().map(|effect| match effect {
+        let own = |effect| match effect {
             Effect::Send(to, message) => Effect::Send(to, message),
             Effect::Answer(client, answer) => Effect::Answer(client, answer),
             Effect::Timer(delay, timer) => Effect::Timer(delay, timer),
@@ -66,7 +66,8 @@ impl<P: Protocol> Observed<P> {
             Effect::Note(note) => Effect::Note(note),
             Effect::Lead(term) => Effect::Lead(term),
             Effect::Follow => Effect::Follow,
-        }));
+        };
+        effects.into_iter().for_each(|effect| out.effects.carry_out(me, own(effect)));
     }
 }
 

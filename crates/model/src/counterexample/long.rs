@@ -100,7 +100,7 @@ struct LongSearch<P: Protocol> {
     next: usize,
     end: usize,
     /// The states on the way to the last one, each with its number.
-    path: Vec<(u32, Rest<P>)>,
+    path: Vec<(u32, Box<Rest<P>>)>,
     /// How many steps the stories have that are tried now.
     n_steps: u8,
     n_unplayed: u32,
@@ -110,13 +110,14 @@ struct LongSearch<P: Protocol> {
 impl<P: Protocol<Replica: Debug, Timer: Clone>> LongSearch<P> {
     /// Begins with the cluster before the first step.
     fn new(question: &Question<P>, beat: Tick) -> LongSearch<P> {
-        let start = Cluster::new(question, beat).start();
+        let cluster = Cluster::new(question, beat);
+        let start = Box::new(cluster.start());
         let mut known = Known::default();
         known.insert(start.fingerprint());
         LongSearch {
             beat,
             known,
-            scratch: Scratch::default(),
+            scratch: cluster.scratch,
             ways: vec![(0, Move::Heal)],
             next: 0,
             end: 1,
@@ -127,20 +128,19 @@ impl<P: Protocol<Replica: Debug, Timer: Clone>> LongSearch<P> {
         }
     }
 
-    /// Makes the path lead to a state, and gives that.
-    fn walk(&mut self, cluster: &Cluster<'_, P>, to: u32) -> Rest<P> {
-        let (mut missing, mut at) = (Vec::new(), to);
-        while self.path.binary_search_by_key(&at, |(state, _)| *state).is_err() {
-            missing.push(at);
-            at = self.ways[at as usize].0;
+    /// Makes the path lead to a state.
+    fn walk(&mut self, cluster: &Cluster<'_, P>, to: u32) {
+        if let Some(at) = self.path.iter().position(|(state, _)| *state == to) {
+            return self.path.drain(at + 1..).for_each(|(_, rest)| cluster.recycle(rest));
         }
-        self.path.retain(|(state, _)| *state <= at);
-        let mut rest = self.path[self.path.len() - 1].1.clone();
-        for state in missing.into_iter().rev() {
-            rest = cluster.after(&rest, self.ways[state as usize].1);
-            self.path.push((state, rest.clone()));
-        }
-        rest
+        let (from, happens) = self.ways[to as usize];
+        self.walk(cluster, from);
+        self.path.push((to, cluster.after(self.last(), happens)));
+    }
+
+    /// The state that the path leads to.
+    fn last(&self) -> &Rest<P> {
+        &self.path[self.path.len() - 1].1
     }
 
     /// The story of the path and one more step in the simulator.
@@ -168,27 +168,27 @@ impl<P: Protocol<Replica: Debug, Timer: Clone>> GoOn<P> for LongSearch<P> {
         let cluster = Cluster { question, beat: self.beat, scratch: std::mem::take(&mut self.scratch) };
         let from = self.next as u32;
         self.next += 1;
-        let rest = self.walk(&cluster, from);
-        let mut reached = rest.clone();
-        for happens in cluster.moves(&rest) {
+        self.walk(&cluster, from);
+        let mut found = None;
+        for happens in cluster.moves(self.last()) {
             self.n_runs += 1;
-            reached.clone_from(&rest);
-            cluster.step(&mut reached, happens);
-            if !self.known.insert(reached.fingerprint()) {
-                continue;
-            }
-            if cluster.is_broken(&reached) {
-                match self.play(question, happens) {
-                    Some(found) => return ControlFlow::Break(Ok(found)),
-                    None => self.n_unplayed += 1,
+            let reached = cluster.after(self.last(), happens);
+            let is_new = self.known.insert(reached.fingerprint());
+            let is_broken = is_new && cluster.is_broken(&reached);
+            cluster.recycle(reached);
+            if is_broken {
+                found = self.play(question, happens);
+                if found.is_some() {
+                    break;
                 }
+                self.n_unplayed += 1;
             }
-            if self.n_steps < n_steps_max {
+            if is_new && self.n_steps < n_steps_max {
                 self.ways.push((from, happens));
             }
         }
         self.scratch = cluster.scratch;
-        ControlFlow::Continue(())
+        found.map_or(ControlFlow::Continue(()), |found| ControlFlow::Break(Ok(found)))
     }
 
     fn n_runs(&self) -> (u32, u32) {

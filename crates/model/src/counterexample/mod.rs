@@ -56,7 +56,7 @@ use crate::protocol::Protocol;
 use crate::step::{AT_MAX, Action, Step, Wait};
 use crate::tick::Tick;
 use crate::trace::{EventKind, Trace};
-use crate::world::{Setup, TIME_MAX, World, run};
+use crate::world::{Run, Setup, TIME_MAX, World, run};
 
 /// What is to be broken.
 #[derive(Clone, Debug, PartialEq)]
@@ -171,11 +171,13 @@ impl<P: Protocol<Replica: Debug>> Search<P> {
         // After the last step only what is late can change anything that is seen early.
         let is_over = is_early && story.n_steps == question.scope.n_steps;
         let is_new = is_over || self.known.insert(print::fingerprint(&world, story.standing()));
-        let moments = if is_new { moments(world, story.is_troubled(), is_over) } else { Vec::new() };
+        let moments = if is_new { moments(&mut world, story.is_troubled(), is_over) } else { Vec::new() };
         if is_broken || !is_early && story.has_asked_enough(question.property) {
-            // Where nothing has to be mended, it does not matter when.
-            let n_ends = if story.is_mended() { 1 } else { moments.len() };
-            let found = moments.iter().take(n_ends).find_map(|(at, _)| question.ended(story, *at));
+            let found = match story.is_mended() {
+                // Where nothing has to be mended, it does not matter when: this run is the one to be judged.
+                true => moments.first().and_then(|_| question.judged(story, world.run_out())),
+                false => moments.iter().find_map(|(at, _)| question.ended(story, *at)),
+            };
             if found.is_some() {
                 return found;
             }
@@ -203,16 +205,21 @@ impl<P: Protocol> Question<P> {
     /// The story with its end, in which late messages arrive and the network heals, if the promise is broken then.
     fn ended(&self, story: &Story, at: Tick) -> Option<Counterexample> {
         let steps = story.mended(at, self.setup.n_replicas);
-        let done = run(&self.protocol, &self.setup_with(steps.clone()));
+        self.judged(story, run(&self.protocol, &self.setup_with(steps)))
+    }
+
+    /// The story of a run that is over, if the promise is broken in it.
+    fn judged(&self, story: &Story, done: Run<P>) -> Option<Counterexample> {
         if !judge::is_violated(self.property, &self.protocol, &done, self.n_homes) {
             return None;
         }
+        let Trace { steps, journeys, operations, .. } = done.trace;
         let late = steps.iter().filter_map(|step| match step.deed {
-            Action::Hold(Wait::Message(message)) => done.trace.journeys.get(message.0 as usize),
+            Action::Hold(Wait::Message(message)) => journeys.get(message.0 as usize),
             _ => None,
         });
         let late = late.map(|journey| (journey.from, journey.to)).collect();
-        Some(Counterexample { steps, n_steps: story.n_steps, late, operations: done.trace.operations })
+        Some(Counterexample { steps, n_steps: story.n_steps, late, operations })
     }
 }
 
@@ -259,7 +266,7 @@ impl<P: Protocol<Replica: Debug>> Job for Search<P> {
 /// When the story may go on, each with the number of messages that were sent by then: once all clients have their
 /// answers, although something is still on its way, once all messages have arrived, and once all time-outs have passed
 /// and the background has had its time.
-fn moments<P: Protocol>(mut world: World<'_, P>, is_troubled: bool, is_over: bool) -> Vec<(Tick, u32)> {
+fn moments<P: Protocol>(world: &mut World<'_, P>, is_troubled: bool, is_over: bool) -> Vec<(Tick, u32)> {
     let sent_by = |trace: &Trace<P>, at: Tick| trace.journeys.partition_point(|it| it.sent < after(at)) as u32;
     let answered = |trace: &Trace<P>| trace.operations.iter().filter_map(|operation| operation.returned).max();
     let trace = world.trace();
@@ -277,9 +284,9 @@ fn moments<P: Protocol>(mut world: World<'_, P>, is_troubled: bool, is_over: boo
     moments.push((calm, sent_by(trace, calm)));
     if !is_over && (is_troubled || is_awaited) {
         world.advance(TIME_MAX);
-        let done = world.finish().trace;
-        let later = answered(&done).filter(|_| is_awaited).into_iter().chain([done.end]);
-        moments.extend(later.map(|at| (at, sent_by(&done, at))));
+        let done = world.trace();
+        let later = answered(done).filter(|_| is_awaited).into_iter().chain([world.end()]);
+        moments.extend(later.map(|at| (at, sent_by(done, at))));
     }
     // Nothing comes before the last step, and what is later has no place in a link.
     moments.retain(|(at, _)| *at >= last && after(*at) <= AT_MAX);

@@ -5,10 +5,9 @@
 //! They run out between two scenes or not at all. What a server has drawn by chance is left out, too: it only names
 //! such a timer.
 
-use std::cell::Cell;
 use std::fmt::{self, Debug, Write};
-use std::rc::Rc;
 
+use crate::history::Operation;
 use crate::ids::MessageId;
 use crate::prng::Fnv1a;
 use crate::protocol::Protocol;
@@ -29,11 +28,11 @@ struct Printer {
 
 impl Write for Printer {
     fn write_str(&mut self, text: &str) -> fmt::Result {
-        match text {
-            "Tick" => self.is_time = true,
-            "(" if self.is_time => {}
-            time if std::mem::take(&mut self.is_time) => self.times.extend(time.parse::<u64>()),
-            text => self.take(text.as_bytes()),
+        match text.as_bytes() {
+            [b'T', b'i', b'c', b'k'] => self.is_time = true,
+            [b'('] if self.is_time => {}
+            _ if std::mem::take(&mut self.is_time) => self.times.extend(text.parse::<u64>()),
+            text => self.take(text),
         }
         Ok(())
     }
@@ -54,6 +53,18 @@ impl Printer {
         };
         self.hash.word(last);
     }
+
+    /// Takes in what printing it would, in a fraction of the time.
+    fn take_operation(&mut self, operation: &Operation) {
+        let Operation { id: _, client, replica, key, action, invoked, received, returned, outcome, after } = operation;
+        self.take(&[*client, *replica]);
+        self.hash.word(key.bits());
+        for time in [Some(*invoked), *received, *returned] {
+            self.hash.word(time.is_some().into());
+            self.times.extend(time.map(|time| time.0));
+        }
+        let _ = write!(self, "{action:?}{outcome:?}{after:?}");
+    }
 }
 
 /// The name of the state that a story has come to. `more` is what the story itself knows of its state.
@@ -63,7 +74,8 @@ pub fn fingerprint<P: Protocol<Replica: Debug>>(world: &World<'_, P>, more: impl
         let _ = write!(printer, "{replica:?}{is_up}");
     }
     let trace = world.trace();
-    let _ = write!(printer, "{:?}{more:?}", trace.operations);
+    trace.operations.iter().for_each(|operation| printer.take_operation(operation));
+    let _ = write!(printer, "{more:?}");
     for (message, journey) in (0..).zip(&trace.journeys).filter(|(_, journey)| journey.fate == Fate::Underway) {
         let _ = write!(printer, "{}{}{}", journey.from, journey.to, trace.label(MessageId(message)));
     }
@@ -75,44 +87,14 @@ pub fn fingerprint<P: Protocol<Replica: Debug>>(world: &World<'_, P>, more: impl
     hash.mixed()
 }
 
-/// A server that states share, with its fingerprint once somebody has asked.
-pub struct Shared<T> {
-    of: Rc<T>,
-    print: Cell<Option<u64>>,
+/// The name of a server: the protocol's own, if there is one.
+pub fn digest<P: Protocol<Replica: Debug>>(server: &P::Replica) -> u64 {
+    P::digest(server).unwrap_or_else(|| printed(server))
 }
 
-impl<T: Clone> Shared<T> {
-    pub fn new(of: T) -> Shared<T> {
-        Shared { of: of.into(), print: Cell::default() }
-    }
-
-    pub fn get(&self) -> &T {
-        &self.of
-    }
-
-    pub fn get_mut(&mut self) -> &mut T {
-        self.print.set(None);
-        Rc::make_mut(&mut self.of)
-    }
-}
-
-impl<T: Debug> Shared<T> {
-    /// Its fingerprint: the protocol's own, if there is one.
-    pub fn print(&self, digest: fn(&T) -> Option<u64>) -> u64 {
-        self.print.get().unwrap_or_else(|| {
-            let print = digest(&self.of).unwrap_or_else(|| {
-                let mut printer = Printer::default();
-                let _ = write!(printer, "{:?}", self.of);
-                printer.hash.mixed()
-            });
-            self.print.set(Some(print));
-            print
-        })
-    }
-}
-
-impl<T> Clone for Shared<T> {
-    fn clone(&self) -> Shared<T> {
-        Shared { of: self.of.clone(), print: self.print.clone() }
-    }
+/// The name of what is printed, without its times.
+pub fn printed(of: &impl Debug) -> u64 {
+    let mut printer = Printer::default();
+    let _ = write!(printer, "{of:?}");
+    printer.hash.mixed()
 }

@@ -2,23 +2,25 @@
 //!
 //! The protocol's own handlers run here, without the clock, the luck and the trace of a [`World`](crate::world::World).
 //! So a step takes some microseconds, and whoever keeps a state can go on from it as often as it takes.
+//!
+//! Allocating would take longer than the handlers do. So a state is not made anew for each step: an old one is
+//! overwritten, and only with the servers and operations that differ. Each step that is tried has a number, and
+//! what it changes bears that number as its *edition*. So equal editions mean equal contents.
 
 use std::cell::{Cell, RefCell};
-use std::collections::VecDeque;
 use std::fmt::Debug;
-use std::rc::Rc;
 
 use super::Question;
 use super::judge;
 use super::known::Known;
-use super::print::Shared;
+use super::print::digest;
 use super::servers::{n_down_max, named, parts};
 use super::story::{Move, word};
 use crate::checks::Property;
 use crate::history::{Command, Operation, Outcome, Value};
 use crate::ids::{CLIENTS_MAX, OpId, Word};
 use crate::prng::{Fnv1a, Stream, stream};
-use crate::protocol::{Answer, Effect, Outbox, Protocol, Request};
+use crate::protocol::{Answer, Effect, Effects, Outbox, Protocol, Request};
 use crate::tick::Tick;
 use crate::version::VersionVector;
 
@@ -41,46 +43,63 @@ pub struct Cluster<'a, P: Protocol> {
 pub struct Scratch<P: Protocol> {
     /// The same for all, at any time.
     luck: Stream,
-    /// Room for what is on its way, and for what a handler says: a step needs it for some microseconds.
-    mail: Cell<Mail<P>>,
-    effects: RefCell<Vec<Effect<P>>>,
+    /// How many steps were tried.
+    n_editions: Cell<u64>,
+    /// States that are no longer needed, to be overwritten.
+    #[expect(clippy::vec_box, reason = "a state goes in and out at each step, and a box is quicker to move")]
+    spare: RefCell<Vec<Box<Rest<P>>>>,
     /// A bit for each write in a server, by its fingerprint. Only where nobody reads, so each request is a write.
     holds: RefCell<Known<u32>>,
 }
 
 impl<P: Protocol> Default for Scratch<P> {
     fn default() -> Scratch<P> {
-        let (mail, effects, holds) = Default::default();
-        Scratch { luck: stream(0, "rest", ""), mail, effects, holds }
+        let (n_editions, spare, holds) = Default::default();
+        Scratch { luck: stream(0, "rest", ""), n_editions, spare, holds }
     }
 }
 
 /// Its state between two steps.
 pub struct Rest<P: Protocol> {
-    pub servers: Vec<Shared<P::Replica>>,
+    pub servers: Vec<Server<P>>,
+    around: Around<P>,
+    /// Room for the messages and the timers that are handled at the moment. Empty between two steps.
+    arriving: Vec<Letter<P>>,
+    expiring: Vec<(u8, P::Timer)>,
+}
+
+/// A server, with what is known about it until it changes.
+pub struct Server<P: Protocol> {
+    pub state: P::Replica,
+    edition: u64,
+    print: Cell<Option<u64>>,
+    holds: Cell<Option<u32>>,
+}
+
+/// All but the servers: what the effects of their handlers change.
+struct Around<P: Protocol> {
+    /// What is on its way within a step.
+    mail: Vec<Letter<P>>,
     /// What runs out after the next step, and whose it is.
     timers: Vec<(u8, P::Timer)>,
-    /// Most steps ask nothing, and share them with the state before.
-    operations: Rc<Vec<Operation>>,
+    operations: Vec<Operation>,
+    /// The edition of each operation, and that of the present step.
+    editions: Vec<u64>,
+    edition: u64,
+    /// A bit for each write whose client was told that it is done.
+    done: u32,
     /// A bit for each server that something has happened to, that is down, cut off, or leads.
     touched: u32,
     down: u32,
     cut: u32,
     leads: u32,
     now: Tick,
+    /// As [`Cluster::beat`].
+    beat: Tick,
 }
 
-/// What is on its way, and to whom.
-type Letter<P> = (u8, Content<P>);
-
-enum Content<P: Protocol> {
-    Request(Request),
-    /// And who has sent it.
-    Peer(u8, P::Message),
-}
-
-/// What is on its way within a step.
-type Mail<P> = VecDeque<Letter<P>>;
+/// From whom to whom a message goes.
+type Letter<P> = (u8, u8, <P as Protocol>::Message);
 
 impl<'a, P: Protocol<Timer: Clone>> Cluster<'a, P> {
     pub fn new(question: &'a Question<P>, beat: Tick) -> Cluster<'a, P> {
@@ -90,31 +109,24 @@ impl<'a, P: Protocol<Timer: Clone>> Cluster<'a, P> {
     /// Before the first step.
     pub fn start(&self) -> Rest<P> {
         let n = self.question.setup.n_replicas;
-        let mut rest = Rest {
-            servers: (0..n).map(|id| Shared::new(self.question.protocol.replica(id))).collect(),
-            timers: Vec::new(),
-            operations: Rc::default(),
-            touched: self.question.scope.special,
-            down: 0,
-            cut: 0,
-            leads: 0,
-            now: Tick::ZERO,
-        };
-        let mut mail = self.scratch.mail.take();
-        (0..n).for_each(|id| self.handle(&mut rest, &mut mail, id, |it, server, out| it.on_start(server, out)));
-        self.calm(&mut rest, mail);
+        let edition = self.next_edition();
+        let server = |id| Server::new(self.question.protocol.replica(id), edition);
+        let around = Around { edition, touched: self.question.scope.special, ..Around::new(self.beat) };
+        let mut rest = Rest::new((0..n).map(server).collect(), around);
+        (0..n).for_each(|id| self.handle(&mut rest.servers, &mut rest.around, id, P::on_start));
+        self.calm(&mut rest);
         rest
     }
 
     /// All that can happen next.
-    pub fn moves(&self, rest: &Rest<P>) -> Vec<Move> {
+    pub fn moves(&self, Rest { around: rest, .. }: &Rest<P>) -> Vec<Move> {
         let Question { setup, n_homes, property, .. } = self.question;
         let client = rest.operations.len() as u8;
         // Whoever holds a write may lose it, and a read tells only whoever looks at reads.
         let has_reads = *property != Property::NoAckedWriteLost && client > 0;
-        let mut moves = Vec::new();
-        for replica in (0..setup.n_replicas).filter(|it| named(rest.touched, *n_homes, setup.n_replicas) >> it & 1 == 1)
-        {
+        let mut moves = Vec::with_capacity(5 * usize::from(setup.n_replicas));
+        let named = named(rest.touched, *n_homes, setup.n_replicas);
+        for replica in (0..setup.n_replicas).filter(|it| named >> it & 1 == 1) {
             if rest.down >> replica & 1 == 1 {
                 moves.push(Move::Restart(replica));
                 continue;
@@ -138,90 +150,111 @@ impl<'a, P: Protocol<Timer: Clone>> Cluster<'a, P> {
     }
 
     /// The state after a step, once everybody has said what they say regularly.
-    pub fn after(&self, rest: &Rest<P>, happens: Move) -> Rest<P> {
-        let mut rest = rest.clone();
-        self.step(&mut rest, happens);
-        rest
+    pub fn after(&self, rest: &Rest<P>, happens: Move) -> Box<Rest<P>> {
+        let spare = self.scratch.spare.borrow_mut().pop();
+        let mut next = spare.unwrap_or_else(|| {
+            let server = |it: &Server<P>| Server::new(it.state.clone(), it.edition);
+            Box::new(Rest::new(rest.servers.iter().map(server).collect(), Around::new(self.beat)))
+        });
+        next.copy(rest);
+        self.step(&mut next, happens);
+        next
     }
 
-    /// The same in its place.
-    pub fn step(&self, rest: &mut Rest<P>, happens: Move) {
-        rest.now = rest.now + PAUSE;
-        rest.touched |= happens.touches();
-        let mut mail = self.scratch.mail.take();
+    /// Takes back a state that [`after`](Cluster::after) gave, to use its room again.
+    pub fn recycle(&self, rest: Box<Rest<P>>) {
+        self.scratch.spare.borrow_mut().push(rest);
+    }
+
+    fn step(&self, rest: &mut Rest<P>, happens: Move) {
+        let Rest { servers, around, .. } = rest;
+        (around.now, around.edition) = (around.now + PAUSE, self.next_edition());
+        around.touched |= happens.touches();
         match happens {
             Move::Write { client, replica, key } | Move::Read { client, replica, key } => {
-                let request = rest.ask(client, replica, word(key), matches!(happens, Move::Write { .. }));
-                mail.push_back((replica, Content::Request(request)));
+                let request = around.ask(client, replica, word(key), matches!(happens, Move::Write { .. }));
+                if around.down >> replica & 1 == 0 {
+                    self.handle(servers, around, replica, |it, server, out| it.on_request(server, &request, out));
+                }
             }
             Move::Crash(id) => {
-                (rest.down, rest.leads) = (rest.down | 1 << id, rest.leads & !(1 << id));
-                rest.timers.retain(|(of, _)| *of != id);
-                self.question.protocol.on_crash(rest.servers[usize::from(id)].get_mut());
+                (around.down, around.leads) = (around.down | 1 << id, around.leads & !(1 << id));
+                around.timers.retain(|(of, _)| *of != id);
+                self.handle(servers, around, id, |it, server, _| it.on_crash(server));
             }
             Move::Restart(id) => {
-                rest.down &= !(1 << id);
-                self.handle(rest, &mut mail, id, |it, server, out| it.on_start(server, out));
+                around.down &= !(1 << id);
+                self.handle(servers, around, id, P::on_start);
             }
-            Move::Stand(id) => self.handle(rest, &mut mail, id, |it, server, out| it.on_stand(server, out)),
-            Move::Cut(apart) => rest.cut = apart,
-            Move::Heal => rest.cut = 0,
+            Move::Stand(id) => self.handle(servers, around, id, P::on_stand),
+            Move::Cut(apart) => around.cut = apart,
+            Move::Heal => around.cut = 0,
             Move::Late(_) | Move::Release => {}
         }
-        self.calm(rest, mail);
+        self.calm(rest);
     }
 
     /// Lets everything arrive, and then what the timers set off.
-    fn calm(&self, rest: &mut Rest<P>, mut mail: Mail<P>) {
-        self.deliver(rest, &mut mail);
-        for (id, timer) in std::mem::take(&mut rest.timers) {
-            self.handle(rest, &mut mail, id, |it, server, out| it.on_timer(server, timer, out));
+    fn calm(&self, rest: &mut Rest<P>) {
+        self.deliver(rest);
+        let Rest { servers, around, expiring, .. } = rest;
+        while let Some(timer) = around.timers.pop() {
+            expiring.push(timer);
         }
-        self.deliver(rest, &mut mail);
-        self.scratch.mail.set(mail);
+        while let Some((id, timer)) = expiring.pop() {
+            self.handle(servers, around, id, |it, server, out| it.on_timer(server, timer, out));
+        }
+        self.deliver(rest);
     }
 
-    fn deliver(&self, rest: &mut Rest<P>, mail: &mut Mail<P>) {
-        for _ in 0..MESSAGES_MAX {
-            let Some((to, content)) = mail.pop_front() else { return };
-            if rest.down >> to & 1 == 1 {
-                continue;
-            }
-            match content {
-                Content::Request(request) => {
-                    self.handle(rest, mail, to, |it, server, out| it.on_request(server, &request, out));
+    /// Lets messages arrive in the order of their sending: those on their way, then those that they cause, and so on.
+    fn deliver(&self, Rest { servers, around, arriving, .. }: &mut Rest<P>) {
+        let mut n_left = MESSAGES_MAX;
+        while !around.mail.is_empty() {
+            std::mem::swap(arriving, &mut around.mail);
+            let n_arriving = arriving.len().min(n_left);
+            for (from, to, message) in &arriving[..n_arriving] {
+                if around.down >> to & 1 == 0 && around.cut >> from & 1 == around.cut >> to & 1 {
+                    self.handle(servers, around, *to, |it, server, out| it.on_message(server, *from, message, out));
                 }
-                Content::Peer(from, message) if rest.cut >> from & 1 == rest.cut >> to & 1 => {
-                    self.handle(rest, mail, to, |it, server, out| it.on_message(server, from, &message, out));
-                }
-                Content::Peer(..) => {}
             }
+            n_left -= n_arriving;
+            arriving.clear();
         }
-        mail.clear();
     }
 
     fn handle(
         &self,
-        rest: &mut Rest<P>,
-        mail: &mut Mail<P>,
+        servers: &mut [Server<P>],
+        around: &mut Around<P>,
         id: u8,
         call: impl FnOnce(&P, &mut P::Replica, &mut Outbox<P>),
     ) {
-        let (mut luck, mut effects) = (self.scratch.luck.clone(), self.scratch.effects.borrow_mut());
-        let n_replicas = self.question.setup.n_replicas;
-        let mut out = Outbox { me: id, n_replicas, clock: rest.now, luck: &mut luck, effects: &mut effects };
-        call(&self.question.protocol, rest.servers[usize::from(id)].get_mut(), &mut out);
-        for effect in effects.drain(..) {
-            match effect {
-                Effect::Send(to, message) => mail.push_back((to, Content::Peer(id, message))),
-                Effect::Timer(delay, timer) | Effect::Background(delay, timer) if delay <= self.beat => {
-                    rest.timers.push((id, timer));
+        let (n_replicas, server) = (servers.len() as u8, &mut servers[usize::from(id)]);
+        (server.edition, server.print, server.holds) = (around.edition, Cell::new(None), Cell::new(None));
+        let luck = &mut self.scratch.luck.clone();
+        let mut out = Outbox { me: id, n_replicas, clock: around.now, luck, effects: around };
+        call(&self.question.protocol, &mut server.state, &mut out);
+    }
+
+    fn next_edition(&self) -> u64 {
+        self.scratch.n_editions.replace(self.scratch.n_editions.get() + 1)
+    }
+}
+
+impl<P: Protocol> Effects<P> for Around<P> {
+    fn carry_out(&mut self, id: u8, effect: Effect<P>) {
+        match effect {
+            Effect::Send(to, message) => self.mail.push((id, to, message)),
+            Effect::Timer(delay, timer) | Effect::Background(delay, timer) => {
+                if delay <= self.beat {
+                    self.timers.push((id, timer));
                 }
-                Effect::Answer(_, answer) => rest.answer(answer),
-                Effect::Lead(_) => rest.leads |= 1 << id,
-                Effect::Follow => rest.leads &= !(1 << id),
-                Effect::Timer(..) | Effect::Background(..) | Effect::Note(_) => {}
             }
+            Effect::Answer(_, answer) => self.answer(answer),
+            Effect::Lead(_) => self.leads |= 1 << id,
+            Effect::Follow => self.leads &= !(1 << id),
+            Effect::Note(_) => {}
         }
     }
 }
@@ -233,17 +266,17 @@ impl<P: Protocol<Replica: Debug, Timer: Clone>> Cluster<'_, P> {
         match self.question.property {
             Property::NoAckedWriteLost => self.loses(rest, ELECTIONS_MAX),
             early => {
-                let is_news = |it: &Operation| it.returned == Some(rest.now) && !it.action.is_write();
-                rest.operations.iter().any(is_news) && judge::is_seen_broken(early, &rest.operations)
+                let Around { operations, now, .. } = &rest.around;
+                let is_news = |it: &Operation| it.returned == Some(*now) && !it.action.is_write();
+                operations.iter().any(is_news) && judge::is_seen_broken(early, operations)
             }
         }
     }
 
     /// Whether a confirmed write can end up on no server that is up.
     fn loses(&self, rest: &Rest<P>, n_elections: u8) -> bool {
-        let is_done = |it: &&Operation| it.action.is_write() && it.outcome.is_done();
-        let done = rest.operations.iter().filter(is_done).fold(0, |all, write| all | 1 << write.id.0);
-        let up = || (0..self.question.setup.n_replicas).filter(|id| rest.down >> id & 1 == 0);
+        let Around { done, down, cut, leads, .. } = rest.around;
+        let up = || (0..self.question.setup.n_replicas).filter(|id| down >> id & 1 == 0);
         let held = up().map(|id| self.holds(&rest.servers[usize::from(id)]));
         let (by_any, by_all) = held.fold((0, u32::MAX), |(any, all), it| (any | it, all & it));
         if done & !by_any != 0 {
@@ -253,47 +286,95 @@ impl<P: Protocol<Replica: Debug, Timer: Clone>> Cluster<'_, P> {
         if done & !by_all == 0 {
             return false;
         }
-        if rest.cut != 0 {
-            return self.loses(&self.after(rest, Move::Heal), n_elections);
+        let loses_after = |happens: Move, n_elections: u8| {
+            let next = self.after(rest, happens);
+            let loses = self.loses(&next, n_elections);
+            self.recycle(next);
+            loses
+        };
+        if cut != 0 {
+            return loses_after(Move::Heal, n_elections);
         }
-        let is_open = rest.leads == 0 && n_elections > 0;
-        is_open && up().any(|id| self.loses(&self.after(rest, Move::Stand(id)), n_elections - 1))
+        leads == 0 && n_elections > 0 && up().any(|id| loses_after(Move::Stand(id), n_elections - 1))
     }
 
     /// A bit for each write that a server holds, or that stands before one in its log.
-    fn holds(&self, server: &Shared<P::Replica>) -> u32 {
-        self.scratch.holds.borrow_mut().get_or(server.print(P::digest), || {
+    fn holds(&self, server: &Server<P>) -> u32 {
+        let find_out = || {
             let protocol = &self.question.protocol;
-            let held = protocol.holdings(server.get()).iter().fold(0, |all, it| all | 1 << it.write.0);
+            let held = protocol.holdings(&server.state).iter().fold(0, |all, it| all | 1 << it.write.0);
             let with = |all: u32, it: &OpId| all | 1 << it.0;
-            protocol.origins(server.get()).iter().rev().fold(held, |all, origin| {
+            protocol.origins(&server.state).iter().rev().fold(held, |all, origin| {
                 if all >> origin.write.0 & 1 == 1 { origin.found.iter().fold(all, with) } else { all }
             })
-        })
+        };
+        let holds = server.holds.get();
+        let holds = holds.unwrap_or_else(|| self.scratch.holds.borrow_mut().get_or(server.print(), find_out));
+        server.holds.set(Some(holds));
+        holds
     }
 }
 
-impl<P: Protocol<Timer: Clone>> Clone for Rest<P> {
-    fn clone(&self) -> Rest<P> {
-        let (servers, timers, operations) = (self.servers.clone(), self.timers.clone(), self.operations.clone());
-        Rest { servers, timers, operations, ..*self }
-    }
-
-    /// Keeps the room that it has.
-    fn clone_from(&mut self, other: &Rest<P>) {
-        let (mut servers, mut timers) = (std::mem::take(&mut self.servers), std::mem::take(&mut self.timers));
-        servers.clone_from(&other.servers);
-        timers.clone_from(&other.timers);
-        *self = Rest { servers, timers, operations: other.operations.clone(), ..*other };
+impl<P: Protocol> Server<P> {
+    fn new(state: P::Replica, edition: u64) -> Server<P> {
+        Server { state, edition, print: Cell::new(None), holds: Cell::new(None) }
     }
 }
 
-impl<P: Protocol> Rest<P> {
+impl<P: Protocol<Replica: Debug>> Server<P> {
+    fn print(&self) -> u64 {
+        let print = self.print.get().unwrap_or_else(|| digest::<P>(&self.state));
+        self.print.set(Some(print));
+        print
+    }
+}
+
+impl<P: Protocol<Timer: Clone>> Rest<P> {
+    fn new(servers: Vec<Server<P>>, around: Around<P>) -> Rest<P> {
+        Rest { servers, around, arriving: Vec::new(), expiring: Vec::new() }
+    }
+
+    /// Becomes the same as another state of the same cluster.
+    fn copy(&mut self, other: &Rest<P>) {
+        for (own, theirs) in self.servers.iter_mut().zip(&other.servers) {
+            if own.edition != theirs.edition {
+                own.state.clone_from(&theirs.state);
+            }
+            (own.edition, own.print, own.holds) = (theirs.edition, theirs.print.clone(), theirs.holds.clone());
+        }
+        self.around.copy(&other.around);
+    }
+}
+
+impl<P: Protocol> Around<P> {
+    fn new(beat: Tick) -> Around<P> {
+        let (mail, timers, operations, editions, edition, done, touched, down, cut, leads, now) = Default::default();
+        Around { mail, timers, operations, editions, edition, done, touched, down, cut, leads, now, beat }
+    }
+
+    fn copy(&mut self, other: &Around<P>)
+    where
+        P::Timer: Clone,
+    {
+        self.timers.clear();
+        other.timers.iter().for_each(|timer| self.timers.push(timer.clone()));
+        let n_same = self.editions.iter().zip(&other.editions).take_while(|(own, theirs)| own == theirs).count();
+        self.operations.truncate(n_same);
+        self.editions.truncate(n_same);
+        for at in n_same..other.operations.len() {
+            self.operations.push(other.operations[at].clone());
+            self.editions.push(other.editions[at]);
+        }
+        (self.done, self.touched, self.down) = (other.done, other.touched, other.down);
+        (self.cut, self.leads, self.now) = (other.cut, other.leads, other.now);
+    }
+
     /// Somebody asks who has never asked before.
     fn ask(&mut self, client: u8, replica: u8, key: Word, is_write: bool) -> Request {
         let op = OpId(self.operations.len() as u32);
         let action = if is_write { Command::Write(Value::Number(i64::from(op.0))) } else { Command::Read };
-        Rc::make_mut(&mut self.operations).push(Operation {
+        self.editions.push(self.edition);
+        self.operations.push(Operation {
             id: op,
             client,
             replica,
@@ -309,8 +390,10 @@ impl<P: Protocol> Rest<P> {
     }
 
     fn answer(&mut self, Answer { op, outcome, .. }: Answer) {
-        if self.operations[op.0 as usize].returned.is_none() {
-            let operation = &mut Rc::make_mut(&mut self.operations)[op.0 as usize];
+        let operation = &mut self.operations[op.0 as usize];
+        if operation.returned.is_none() {
+            self.editions[op.0 as usize] = self.edition;
+            self.done |= u32::from(operation.action.is_write() && outcome.is_done()) << op.0;
             (operation.returned, operation.outcome) = (Some(self.now), outcome);
         }
     }
@@ -320,11 +403,12 @@ impl<P: Protocol<Replica: Debug>> Rest<P> {
     /// Equal for states that go on alike.
     pub fn fingerprint(&self) -> u64 {
         let mut hash = Fnv1a::default();
-        self.servers.iter().for_each(|server| hash.word(server.print(P::digest)));
-        hash.word(u64::from(self.down) << 32 | u64::from(self.cut));
-        for operation in &*self.operations {
+        self.servers.iter().for_each(|server| hash.word(server.print()));
+        let Around { operations, down, cut, .. } = &self.around;
+        hash.word(u64::from(*down) << 32 | u64::from(*cut));
+        for (at, operation) in operations.iter().enumerate() {
             // Answers come before the requests of later steps.
-            let n_before = |end: Tick| self.operations.iter().filter(|it| it.invoked <= end).count() as u64;
+            let n_before = |end: Tick| (at + operations[at..].iter().take_while(|it| it.invoked <= end).count()) as u64;
             hash.word(operation.returned.map_or(0, n_before) << 1 | u64::from(operation.action.is_write()));
             let seen = if operation.action.is_write() { &[] } else { operation.outcome.seen() };
             seen.iter().for_each(|seen| hash.word(u64::from(seen.write.0) + 1));

@@ -124,7 +124,7 @@ impl Story {
 
     /// The story in which this happens next. In it, messages can be late from that one on.
     pub fn then(&self, at: Tick, happens: Move, late_from: u32) -> Story {
-        let mut next = Story { late_from, touched: self.touched | happens.touches(), ..self.clone() };
+        let mut next = Story { late_from, touched: self.touched | happens.touches(), ..self.and(at.0 as u32, happens) };
         match happens {
             Move::Crash(replica) | Move::Restart(replica) => next.down ^= 1 << replica,
             Move::Cut(apart) => next.cut = apart,
@@ -133,8 +133,15 @@ impl Story {
             Move::Write { .. } | Move::Read { .. } | Move::Stand(_) => {}
         }
         next.n_steps += u8::from(happens != Move::Release);
-        next.moves.push((at.0 as u32, happens));
         next
+    }
+
+    /// The same with one more move in its list, and no room to spare.
+    fn and(&self, at: u32, happens: Move) -> Story {
+        let mut moves = Vec::with_capacity(self.moves.len() + 1);
+        moves.extend_from_slice(&self.moves);
+        moves.push((at, happens));
+        Story { moves, ..*self }
     }
 
     /// What tells its state apart, besides what can be seen of it.
@@ -225,8 +232,7 @@ impl<P: Protocol> Next<'_, P> {
             if is_reply || journey.fate != Fate::Delivered || trace.is_routine(message) || self.named() >> to & 1 == 0 {
                 continue;
             }
-            let mut next = self.story.clone();
-            next.moves.push((at, Move::Late(message.0)));
+            let mut next = self.story.and(at, Move::Late(message.0));
             (next.n_late, next.late_from, next.has_late) = (next.n_late + 1, message.0 + 1, true);
             next.touched |= 1 << from | 1 << to;
             self.stories.push(next);
@@ -323,7 +329,7 @@ fn ask(client: u8, replica: u8, key: u8, action: Command) -> Action {
 
 /// The name of a key.
 pub fn word(key: u8) -> Word {
-    ["x", "y"][usize::from(key)].parse().unwrap_or_else(|_| unreachable!("a letter is a word"))
+    Word::letter([b'x', b'y'][usize::from(key)])
 }
 
 /// The links between these servers, a bit each, and all others.

@@ -292,11 +292,11 @@ fn figure_eight_of_the_raft_paper_is_found_from_the_rule_that_is_off() {
 fn the_digest_of_a_raft_server_tells_apart_what_printing_does() {
     use std::collections::BTreeSet;
 
-    use super::print::Shared;
+    use super::print::printed;
     use crate::protocols::raft::Replica;
 
     fn walk(cluster: &Cluster<'_, Raft>, rest: &Rest<Raft>, n_left: u8, meet: &mut dyn FnMut(&Replica)) {
-        rest.servers.iter().for_each(|server| meet(server.get()));
+        rest.servers.iter().for_each(|server| meet(&server.state));
         for happens in cluster.moves(rest).into_iter().filter(|_| n_left > 0) {
             walk(cluster, &cluster.after(rest, happens), n_left - 1, meet);
         }
@@ -306,10 +306,33 @@ fn the_digest_of_a_raft_server_tells_apart_what_printing_does() {
         question.protocol.has_pre_vote = has_pre_vote;
         let (cluster, mut pairs) = (Cluster::new(&question, BEAT), BTreeSet::new());
         walk(&cluster, &cluster.start(), 4, &mut |server| {
-            pairs.insert((Raft::digest(server), Shared::new(server.clone()).print(|_| None)));
+            pairs.insert((Raft::digest(server), printed(server)));
         });
         let (digests, prints): (BTreeSet<_>, BTreeSet<_>) = pairs.iter().copied().unzip();
         assert!(pairs.len() > 100);
         assert_eq!([digests.len(), prints.len()], [pairs.len(); 2]);
+    }
+}
+
+#[test]
+fn a_state_that_is_written_over_an_old_one_is_the_same_as_a_new_one() {
+    let question = raft(Rules::without(Rule::KeepLog), Property::NoStaleRead, 4);
+    let told = |rest: &Rest<Raft>| {
+        let servers: Vec<_> = rest.servers.iter().map(|server| &server.state).collect();
+        (format!("{servers:?}"), rest.fingerprint())
+    };
+    let (thrifty, mut luck) = (Cluster::new(&question, BEAT), crate::prng::stream(1, "test", ""));
+    let start = thrifty.start();
+    for _ in 0..300 {
+        let fresh = Cluster::new(&question, BEAT);
+        let (mut old, mut new) = (thrifty.after(&start, Move::Heal), fresh.after(&fresh.start(), Move::Heal));
+        for _ in 0..10 {
+            let moves = fresh.moves(&new);
+            let happens = moves[(crate::prng::uniform_53(&mut luck) % moves.len() as u64) as usize];
+            new = fresh.after(&new, happens);
+            let next = thrifty.after(&old, happens);
+            thrifty.recycle(std::mem::replace(&mut old, next));
+            assert_eq!(told(&old), told(&new));
+        }
     }
 }

@@ -63,7 +63,7 @@ fn LivingLab<C: Living>(props: &Props<C>) -> Html {
     let clock = use_clock(script.live.until.unwrap_or_default(), script.at, C::WORDS.haste);
     let glance = use_reducer_eq(Glance::default);
     let turner = glance.dispatcher();
-    let said = use_state(Copied::default);
+    let copied = use_state(Copied::default);
     let (site, room) = (use_site(), use_whole_room());
     use_followed(script.live.until, &clock, &turner);
     use_arrival(session.can_undo);
@@ -117,7 +117,9 @@ fn LivingLab<C: Living>(props: &Props<C>) -> Html {
                     <p><button type="button" class="plain" onclick={story}>{ STORY }</button></p>
                 </aside>
             </div>
-            <details class="share"><summary>{ TAKE }</summary>{ share(session, &clock, &played, &site, &said) }</details>
+            <details class="share">
+                <summary>{ TAKE }</summary>{ share(session, &clock, &played, &site, &copied) }
+            </details>
         </div>
     }
 }
@@ -249,11 +251,11 @@ fn share<C: Living>(
     clock: &Clock,
     played: &Played,
     site: &Site,
-    said: &UseStateHandle<Copied>,
+    copied: &UseStateHandle<Copied>,
 ) -> Html {
     let (session, clock, played) = (session.clone(), clock.clone(), played.clone());
-    let depends_on = (Rc::as_ptr(&played.record).addr(), site.clone(), said.clone());
-    same(depends_on, move |(_, site, said)| {
+    let depends_on = (Rc::as_ptr(&played.record).addr(), site.clone(), copied.clone());
+    same(depends_on, move |(_, site, copied)| {
         let query = {
             let (session, clock) = (session.clone(), clock.clone());
             move || {
@@ -268,7 +270,7 @@ fn share<C: Living>(
             let (clock, played) = (clock.clone(), played.clone());
             move || report::<C>(&played.record, &played.deeds, clock.latest().now)
         };
-        take(C::LAB, query, report, site, said)
+        take(C::LAB, query, report, site, copied)
     })
 }
 

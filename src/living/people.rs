@@ -94,7 +94,7 @@ pub fn listen(
             Outcome::Done(_) => Feeling::Fine,
             _ => Feeling::Nothing,
         };
-        let (answer, said) = answer(&heard);
+        let (answer, sentence) = answer(&heard);
         draft.say(person, returned, answer);
         let gone = gone(op).map(|gone| gone.max(returned)).filter(|_| heard.feeling == Feeling::Fine);
         if let Some(gone) = gone {
@@ -110,7 +110,7 @@ pub fn listen(
             wait: None,
             gone,
             has_refusal: false,
-            said: if gone.is_some() { format!("{said}, and gone") } else { said },
+            said: if gone.is_some() { format!("{sentence}, and gone") } else { sentence },
         };
         all.push((heard, felt));
     }
@@ -131,13 +131,13 @@ fn answer(heard: &Heard) -> (Speech, String) {
         (true, Feeling::Nothing) => (Speech::words("No answer", Mood::Empty), format!("{who} got no answer")),
         (true, Feeling::Wronged) => {
             let speech = Speech::card("Got", value, Look::Wrong, Mood::Bad);
-            let said = format!("{who} got {value}, an old value. The newest was {}", heard.newest);
-            (Speech { second: Second::ShouldBe(heard.newest), ..speech }, said)
+            let sentence = format!("{who} got {value}, an old value. The newest was {}", heard.newest);
+            (Speech { second: Second::ShouldBe(heard.newest), ..speech }, sentence)
         }
         (true, Feeling::Fine) => {
             let cards = heard.values.map(|value| value.map(card));
-            let said = heard.values.iter().flatten().map(i64::to_string).collect::<Vec<_>>().join(" and ");
-            (Speech { text: "Got", cards, second: Second::None, mood: Mood::Good }, format!("{who} got {said}"))
+            let values = heard.values.iter().flatten().map(i64::to_string).collect::<Vec<_>>().join(" and ");
+            (Speech { text: "Got", cards, second: Second::None, mood: Mood::Good }, format!("{who} got {values}"))
         }
     }
 }

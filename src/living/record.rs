@@ -352,8 +352,8 @@ mod tests {
         draft.grieve(0, Tick(20_000), 7);
         draft.say(0, Tick(30_000), Speech::words("Saved", Mood::Good));
         draft.say(0, Tick(80_000), Speech::words("Write", Mood::Calm));
-        let said = &draft.speeches(1)[0];
-        let text = |ms: u64| said.at(Tick(ms * 1_000)).map(|speech| speech.text);
+        let spoken = &draft.speeches(1)[0];
+        let text = |ms: u64| spoken.at(Tick(ms * 1_000)).map(|speech| speech.text);
         assert_eq!([5, 15, 25, 40, 70, 90].map(text), ["", "Write", "My", "My", "Saved", "Write"].map(Some));
     }
 }

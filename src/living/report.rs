@@ -50,17 +50,17 @@ pub fn report<C: Living>(record: &Record, deeds: &[Deed], now: Tick) -> String {
     let mut text = format!("A run that goes on, up to {}\n", now.compact());
     for (row, name) in (0_u8..).zip(C::WORDS.rows) {
         let felt = record.felt[..record.n_felt(now)].iter().filter(|felt| felt.row == row);
-        let said: Vec<&str> = felt.map(|felt| felt.said.as_str()).collect();
-        if !said.is_empty() {
-            text.push_str(&format!("{name}:\n  {}\n", said.join("\n  ")));
+        let sentences: Vec<&str> = felt.map(|felt| felt.said.as_str()).collect();
+        if !sentences.is_empty() {
+            text.push_str(&format!("{name}:\n  {}\n", sentences.join("\n  ")));
         }
     }
     for deed in deeds.iter().filter(|deed| deed.at <= now) {
-        let told = match &deed.what {
+        let sentence = match &deed.what {
             What::Step(action) => told(action),
             What::Set(key, value) => C::changed(key, value).0,
         };
-        text.push_str(&format!("{}: {told}\n", deed.at.compact()));
+        text.push_str(&format!("{}: {sentence}\n", deed.at.compact()));
     }
     text
 }

@@ -124,18 +124,18 @@ impl Line for Beside {
 /// Starts a worker, and gives it the program if another one has fetched that.
 fn start(number: u32) -> Option<Beside> {
     let folder = thread::folder().filter(|folder| !folder.is_empty())?;
-    let thread = Thread::start(&(folder + SCRIPT), Rc::new(move |said| hear(number, said)))?;
+    let thread = Thread::start(&(folder + SCRIPT), Rc::new(move |posted| hear(number, posted)))?;
     thread.post(&PROGRAM.with_borrow(Clone::clone).unwrap_or(JsValue::NULL)).then_some(Beside(thread))
 }
 
 /// A worker sends its program once it has started, and reports from then on.
-fn hear(worker: u32, said: JsValue) {
+fn hear(worker: u32, posted: JsValue) {
     N_LOOKS.set(0);
-    POOL.with_borrow_mut(|pool| match said.as_string() {
+    POOL.with_borrow_mut(|pool| match posted.as_string() {
         Some(report) => pool.hear(&report),
-        None if said.is_undefined() => pool.fail(),
+        None if posted.is_undefined() => pool.fail(),
         None => {
-            PROGRAM.set(Some(said));
+            PROGRAM.set(Some(posted));
             pool.hear_ready(worker);
         }
     });

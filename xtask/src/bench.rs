@@ -35,7 +35,7 @@ use std::{
 
 /// One measured value and what it is compared with.
 struct Row {
-    what: String,
+    label: String,
     value: String,
     against: String,
     ratio: f64,
@@ -78,7 +78,7 @@ pub fn run(other: Option<&Path>) -> Result<()> {
 fn table(rows: &[Row]) -> String {
     let mut text = String::from("| measured | value | against | ratio |\n|---|---:|---:|---:|\n");
     for row in rows {
-        text += &format!("| {} | {} | {} | {:.2} |\n", row.what, row.value, row.against, row.ratio);
+        text += &format!("| {} | {} | {} | {:.2} |\n", row.label, row.value, row.against, row.ratio);
     }
     text
 }
@@ -109,9 +109,9 @@ fn copy_lock(to: &Path) -> Result<()> {
     Ok(())
 }
 
-fn bytes_row(what: String, value: u64, name: &str, against: u64) -> Row {
+fn bytes_row(label: String, value: u64, name: &str, against: u64) -> Row {
     Row {
-        what,
+        label,
         value: kilobytes(value),
         against: format!("{name} {}", kilobytes(against)),
         ratio: value as f64 / against as f64,
@@ -130,11 +130,11 @@ fn budget_row(own: &Load) -> Row {
 
 fn byte_rows(own: &Load, empty: &Load) -> [Row; 4] {
     let (total, empty_total) = (own.total(), empty.total());
-    let what = |kind: &str| format!("first load of {}, {kind}", own.name());
+    let label = |kind: &str| format!("first load of {}, {kind}", own.name());
     [
-        bytes_row(what("gzip"), total.gzip, "empty app", empty_total.gzip),
-        bytes_row(what("brotli"), total.brotli, "empty app", empty_total.brotli),
-        bytes_row(what("raw"), total.raw, "empty app", empty_total.raw),
+        bytes_row(label("gzip"), total.gzip, "empty app", empty_total.gzip),
+        bytes_row(label("brotli"), total.brotli, "empty app", empty_total.brotli),
+        bytes_row(label("raw"), total.raw, "empty app", empty_total.raw),
         bytes_row(format!("wasm of {}, gzip", own.name()), own.of(".wasm").gzip, "empty app", empty.of(".wasm").gzip),
     ]
 }
@@ -142,8 +142,8 @@ fn byte_rows(own: &Load, empty: &Load) -> [Row; 4] {
 /// All words: a page's first load has those that it shows, and the rest comes once it is idle.
 fn words_row(sizes: &BTreeMap<String, Size>, home: &Load) -> Row {
     let words: Size = sizes.iter().filter(|(path, _)| load::is_words(path)).map(|(_, size)| *size).sum();
-    let what = "words of all pages, gzip (fetched by the page that shows them, the rest once idle)";
-    bytes_row(what.into(), words.gzip, "first load of home", home.total().gzip)
+    let label = "words of all pages, gzip (fetched by the page that shows them, the rest once idle)";
+    bytes_row(label.into(), words.gzip, "first load of home", home.total().gzip)
 }
 
 // --- Times
@@ -163,12 +163,12 @@ fn time_rows(dist: PathBuf, empty: PathBuf, pages: &[&Load]) -> Result<Vec<Row>>
 fn start_rows(page: &str, times: &BTreeMap<String, f64>) -> Result<Vec<Row>> {
     let time = |name: &str| times.get(name).copied().with_context(|| format!("the browser measured no {name}"));
     let mut rows = Vec::new();
-    for (mark, what) in [("paint", "first contentful paint"), ("interactive", "interactive")] {
+    for (mark, label) in [("paint", "first contentful paint"), ("interactive", "interactive")] {
         for (slow, how) in [("1x", ""), ("4x", ", processor slowed 4 times")] {
             let value = time(&format!("own-{mark}-{slow}"))?;
             let against = time(&format!("empty-{mark}-{slow}"))?;
             rows.push(Row {
-                what: format!("{page}: {what}{how}, median of 5"),
+                label: format!("{page}: {label}{how}, median of 5"),
                 value: format!("{value:.0} ms"),
                 against: format!("empty app {against:.0} ms"),
                 ratio: value / against,

@@ -87,13 +87,13 @@ pub fn check(loads: &[Load], sizes: &BTreeMap<String, Size>) -> Result<()> {
     bail!("the site is too large (xtask/src/limits.rs):\n  {}", faults.join("\n  "))
 }
 
-fn fault<'a>(what: &str, bytes: u64, limit: u64, files: impl Iterator<Item = (&'a String, &'a Size)>) -> String {
+fn fault<'a>(subject: &str, bytes: u64, limit: u64, files: impl Iterator<Item = (&'a String, &'a Size)>) -> String {
     let mut files: Vec<(u64, &str)> =
         files.map(|(path, size)| (size.gzip, path.rsplit('/').next().unwrap_or(path))).collect();
     files.sort_unstable_by(|one, other| other.cmp(one));
     let largest = files.iter().take(NAMED).map(|(bytes, name)| format!("{name} {}", kilobytes(*bytes)));
     let largest = largest.collect::<Vec<_>>().join(", ");
-    format!("{what} is {}, the limit is {}; largest: {largest}", kilobytes(bytes), kilobytes(limit))
+    format!("{subject} is {}, the limit is {}; largest: {largest}", kilobytes(bytes), kilobytes(limit))
 }
 
 #[cfg(test)]

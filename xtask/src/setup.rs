@@ -198,14 +198,14 @@ fn find_wasm_target() -> Result<Option<String>> {
     Ok(target.is_dir().then(|| "wasm32-unknown-unknown".to_string()))
 }
 
-fn rustup(what: &str, words: &[&str]) -> Result<()> {
+fn rustup(component: &str, words: &[&str]) -> Result<()> {
     if shell::find("rustup").is_none() {
         bail!(
-            "{what} must be installed, but rustup is not there: install the package of your system that holds it, or \
+            "{component} must be installed, but rustup is not there: install the package of your system that holds it, or \
              Rust from https://rustup.rs"
         );
     }
-    shell::run_quietly(shell::command("rustup").args(words), &format!("installing {what}"), "rustup")
+    shell::run_quietly(shell::command("rustup").args(words), &format!("installing {component}"), "rustup")
 }
 
 // --- Node

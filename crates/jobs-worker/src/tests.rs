@@ -87,8 +87,8 @@ impl Browser {
             if !std::mem::replace(&mut thread.borrow_mut().is_ready, true) {
                 self.pool.hear_ready(number);
             }
-            let said = std::mem::take(&mut thread.borrow_mut().said);
-            said.iter().for_each(|said| self.pool.hear(said));
+            let posted = std::mem::take(&mut thread.borrow_mut().said);
+            posted.iter().for_each(|posted| self.pool.hear(posted));
             let mut thread = thread.borrow_mut();
             if let Some(task) = thread.going.take() {
                 let report = thread.desk.go_on();

@@ -158,8 +158,8 @@ impl<L: Line> Pool<L> {
     }
 
     /// A worker has sent the number of a task, a new line, and a report.
-    pub fn hear(&mut self, said: &str) {
-        let read = said.split_once('\n').and_then(|(number, report)| Some((number.parse().ok()?, report)));
+    pub fn hear(&mut self, posted: &str) {
+        let read = posted.split_once('\n').and_then(|(number, report)| Some((number.parse().ok()?, report)));
         let Some((number, report)) = read else { return self.fail() };
         // Reports that were on their way when a task was cancelled or done are of no use.
         let Some(worker) = self.workers.iter_mut().find(|worker| worker.task == Some(number)) else { return };

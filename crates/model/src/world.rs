@@ -348,8 +348,8 @@ impl<'a, P: Protocol> World<'a, P> {
     }
 
     #[inline(always)]
-    fn tell(&mut self, what: EventKind) {
-        record(&mut self.trace.events, self.now, what);
+    fn tell(&mut self, kind: EventKind) {
+        record(&mut self.trace.events, self.now, kind);
     }
 
     #[inline(always)]
@@ -529,8 +529,8 @@ fn nth<T>(list: &mut [T], place: u32) -> &mut T {
 // These two do not depend on the protocol. So each is the only code that adds to its list, and the compiler builds the
 // item in its place. A copy of more than 32 bytes is a call out of WebAssembly.
 
-fn record(events: &mut Vec<Event>, at: Tick, what: EventKind) {
-    events.push(Event { at, what });
+fn record(events: &mut Vec<Event>, at: Tick, kind: EventKind) {
+    events.push(Event { at, what: kind });
 }
 
 fn begin_journey(

@@ -111,11 +111,11 @@ where
         }
         None => html! {},
     };
-    let said = answer.map(|answer| said(property, &answer, *own, *is_told)).unwrap_or_default();
+    let conclusion = answer.map(|answer| said(property, &answer, *own, *is_told)).unwrap_or_default();
     let beside = if *is_told && own.is_some() { beside.clone() } else { String::new() };
     html! {
         <section class="found-run" aria-label={words::SHORTEST}>
-            <div role="status">{ paragraph(said) }{ paragraph(beside) }</div>
+            <div role="status">{ paragraph(conclusion) }{ paragraph(beside) }</div>
             { more }
             { work::bar(&work.progress, &words::WORK) }
         </section>

@@ -154,12 +154,12 @@ fn asked(operation: &Operation) -> String {
         }
         (Command::Read, _) => format!("{who} reads {key} through server {through} and gets no answer."),
         (Command::Write(value), outcome) => {
-            let told = match outcome {
+            let ending = match outcome {
                 Outcome::Done(_) => "is told: done",
                 Outcome::Failed { .. } => "is told that it failed",
                 _ => "gets no answer",
             };
-            format!("{who} writes {key} = {value} through server {through} and {told}.")
+            format!("{who} writes {key} = {value} through server {through} and {ending}.")
         }
         (action, _) => format!("{who} asks server {through}: {}.", action.about(key)),
     }

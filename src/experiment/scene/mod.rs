@@ -153,12 +153,12 @@ impl<C: Scripted> Scene<C> {
         };
         let state = DeskState { selected: self.selection.selected.and_then(&shared), ..*self.selection };
         // Whoever touches a server of the story crashes it, and people go on from there.
-        let told = self.is_told().then(|| self.session.clone());
+        let in_story = self.is_told().then(|| self.session.clone());
         let is_first = state.selected.is_none();
         Desk::new(
             state,
             Callback::from(move |next: DeskState| {
-                if let (Some(session), Some(Selected::Replica(server)), true) = (&told, next.selected, is_first) {
+                if let (Some(session), Some(Selected::Replica(server)), true) = (&in_story, next.selected, is_first) {
                     return session.edit(live::begin_with(Action::Crash(server)));
                 }
                 setter.set(DeskState { selected: next.selected.and_then(&shared), ..next });

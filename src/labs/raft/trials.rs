@@ -39,7 +39,7 @@ pub fn Runs(RunsProps { session }: &RunsProps) -> Html {
     let work = use_work((protocol, setup.clone()), || Some(Trials::new(protocol, setup.clone())));
     work.offer.shared(move |n_workers| RaftRuns::shared(protocol, &setup, n_workers), |lost| lost.concat());
     let lost = work.output.clone().unwrap_or_default();
-    let said = match &work.output {
+    let verdict = match &work.output {
         Some(lost) if work.is_settled => words::lost_runs(Share { hits: lost.len() as u32, trials: N_RUNS }),
         _ => words::TRYING.to_owned(),
     };
@@ -58,7 +58,7 @@ pub fn Runs(RunsProps { session }: &RunsProps) -> Html {
     html! {
         <section class="trials" aria-label={words::TRIALS}>
             <p class={classes!("trials-said", (!lost.is_empty()).then_some("lost"))}>
-                <strong role="status">{ changing(said) }</strong>
+                <strong role="status">{ changing(verdict) }</strong>
                 if next.is_some() { { button(words::OPEN_LOST, onclick) } }
             </p>
             { marks(&lost) }

@@ -92,12 +92,12 @@ fn patience(inner: &Rc<Inner>) -> Timeout {
 /// Starts the servers. In the site in one file, `static/single.js` stands in for their thread.
 fn start(inner: &Rc<Inner>) -> Option<Thread> {
     let inner = Rc::downgrade(inner);
-    let on_said = move |said: JsValue| {
+    let on_posted = move |posted: JsValue| {
         if let Some(inner) = inner.upgrade() {
-            hear(&inner, said.as_string());
+            hear(&inner, posted.as_string());
         }
     };
-    Thread::start(&(thread::folder()? + SCRIPT), Rc::new(on_said))
+    Thread::start(&(thread::folder()? + SCRIPT), Rc::new(on_posted))
 }
 
 /// The program of the page as its own servers, where it has all parts in it.
@@ -137,9 +137,9 @@ mod within {
 }
 
 /// An answer has come: its number, a new line, and its text.
-fn hear(inner: &Rc<Inner>, said: Option<String>) {
-    let answer = said.as_deref().and_then(|said| {
-        let (number, text) = said.split_once('\n')?;
+fn hear(inner: &Rc<Inner>, posted: Option<String>) {
+    let answer = posted.as_deref().and_then(|posted| {
+        let (number, text) = posted.split_once('\n')?;
         Some((number.parse::<u32>().ok()?, Answer::from_text(text)?))
     });
     let Some((number, answer)) = answer else { return inner.give_up() };

@@ -23,13 +23,13 @@ pub fn rows(dist: &Path, other: &Path) -> Result<Vec<Row>> {
 
 fn compared(times: &BTreeMap<String, f64>) -> Result<Vec<Row>> {
     let mut rows = Vec::new();
-    for (how, said) in HOWS {
-        for (mark, what) in [("ready", "until it can be used"), ("step", "a step of the first slider to paint")] {
+    for (how, condition) in HOWS {
+        for (mark, label) in [("ready", "until it can be used"), ("step", "a step of the first slider to paint")] {
             let time = |which: &str| times.get(&format!("{which}-{mark}-{how}")).copied();
             // Not every page has a slider.
             let (Some(value), Some(against)) = (time("own"), time("other")) else { continue };
             rows.push(Row {
-                what: format!("quorum lab: {what}{said}, median"),
+                label: format!("quorum lab: {label}{condition}, median"),
                 value: format!("{value:.0} ms"),
                 against: format!("the other page {against:.0} ms"),
                 ratio: value / against,

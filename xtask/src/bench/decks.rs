@@ -19,10 +19,10 @@ const BUDGETS_MS: [(&str, &str, f64, f64); 2] =
 /// All measurements of a large deck.
 pub fn rows(programs: &Programs, dist: PathBuf) -> Result<Vec<Row>> {
     let plan = programs.measure("schedule")?;
-    let what = |how: &str| format!("a day of {} cards with 20 reviews each planned, {how}", plan.n);
+    let label = |how: &str| format!("a day of {} cards with 20 reviews each planned, {how}", plan.n);
     let mut rows = vec![
-        time_row(what("native"), plan.native_ms, "budget", PLAN_BUDGET_MS),
-        time_row(what("wasm in Chromium"), plan.wasm_ms, "budget", PLAN_BUDGET_MS),
+        time_row(label("native"), plan.native_ms, "budget", PLAN_BUDGET_MS),
+        time_row(label("wasm in Chromium"), plan.wasm_ms, "budget", PLAN_BUDGET_MS),
     ];
     let site = serve::serve_folder(dist)?;
     rows.extend(page_rows(&in_chromium(&["deck", "deck", &site])?)?);
@@ -37,7 +37,7 @@ fn page_rows(times: &BTreeMap<String, f64>) -> Result<Vec<Row>> {
                 let name = format!("deck-{page}-{slow}{mark}");
                 let value = *times.get(&name).with_context(|| format!("the browser measured no {name}"))?;
                 rows.push(Row {
-                    what: format!("own deck of 2,000 cards, until {until}{how}: {which}, median of 5"),
+                    label: format!("own deck of 2,000 cards, until {until}{how}: {which}, median of 5"),
                     value: format!("{value:.0} ms"),
                     against: format!("budget {budget_ms:.0} ms"),
                     ratio: value / budget_ms,

@@ -18,11 +18,11 @@ fn rows_of(numbers: &BTreeMap<String, f64>) -> Result<Vec<Row>> {
     let number = |name: &str| numbers.get(name).copied().with_context(|| format!("the browser measured no {name}"));
     let mut rows = Vec::new();
     for (slow, how, budget) in SLOWDOWNS {
-        for (mark, what, times) in [("first", "the first is ready", 1.0), ("all", "all are, one after the other", 6.0)]
+        for (mark, label, times) in [("first", "the first is ready", 1.0), ("all", "all are, one after the other", 6.0)]
         {
             let (value, budget) = (number(&format!("frames-{mark}-{slow}"))?, budget * times);
             rows.push(Row {
-                what: format!("six frames in another page: {what}{how}, median of 5"),
+                label: format!("six frames in another page: {label}{how}, median of 5"),
                 value: format!("{value:.0} ms"),
                 against: format!("budget {budget:.0} ms"),
                 ratio: value / budget,

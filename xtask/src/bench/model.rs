@@ -63,15 +63,15 @@ pub(super) fn compile() -> Result<Programs> {
 impl Programs {
     pub(super) fn measure(&self, name: &str) -> Result<Measured> {
         let native = self.native_numbers(name)?;
-        let number = |what: &str| native.get(what).copied().with_context(|| format!("{name} printed no {what}"));
+        let number = |key: &str| native.get(key).copied().with_context(|| format!("{name} printed no {key}"));
         let wasm = in_chromium(&["call", "wasm", &self.wasm_file(name).display().to_string()])?;
         let wasm_ms = wasm.get("wasm").copied().with_context(|| format!("the browser measured nothing of {name}"))?;
         Ok(Measured { n: number("things")?, native_ms: number("ms")?, wasm_ms })
     }
 
     /// A further number that a program prints natively.
-    pub(super) fn printed(&self, name: &str, what: &str) -> Result<f64> {
-        self.native_numbers(name)?.get(what).copied().with_context(|| format!("{name} printed no {what}"))
+    pub(super) fn printed(&self, name: &str, key: &str) -> Result<f64> {
+        self.native_numbers(name)?.get(key).copied().with_context(|| format!("{name} printed no {key}"))
     }
 
     /// Where the program for the browser is.
@@ -94,61 +94,61 @@ impl Measured {
     }
 }
 
-pub(super) fn time_row(what: String, ms: f64, name: &str, against_ms: f64) -> Row {
-    Row { what, value: format!("{ms:.3} ms"), against: format!("{name} {against_ms:.3} ms"), ratio: ms / against_ms }
+pub(super) fn time_row(label: String, ms: f64, name: &str, against_ms: f64) -> Row {
+    Row { label, value: format!("{ms:.3} ms"), against: format!("{name} {against_ms:.3} ms"), ratio: ms / against_ms }
 }
 
-fn rate_row(what: String, per_s: f64, name: &str, against_per_s: f64) -> Row {
+fn rate_row(label: String, per_s: f64, name: &str, against_per_s: f64) -> Row {
     let shown = |per_s: f64| format!("{:.1} M/s", per_s / 1e6);
     let against = format!("{name} {}", shown(against_per_s));
-    Row { what, value: shown(per_s), against, ratio: per_s / against_per_s }
+    Row { label, value: shown(per_s), against, ratio: per_s / against_per_s }
 }
 
 /// One evaluation of the diagram with 64 components.
 fn evaluation_rows(measured: &Measured) -> [Row; 3] {
     let (native, wasm) = (measured.native_ms / measured.n, measured.wasm_ms / measured.n);
-    let what = |how: &str| format!("evaluation of 64 components, {how}");
+    let label = |how: &str| format!("evaluation of 64 components, {how}");
     [
-        time_row(what("native"), native, "budget", BUDGET_MS),
-        time_row(what("wasm in Chromium"), wasm, "budget", BUDGET_MS),
-        time_row(what("wasm in Chromium"), wasm, "native", native),
+        time_row(label("native"), native, "budget", BUDGET_MS),
+        time_row(label("wasm in Chromium"), wasm, "budget", BUDGET_MS),
+        time_row(label("wasm in Chromium"), wasm, "native", native),
     ]
 }
 
 fn run_rows(measured: &Measured) -> [Row; 2] {
     let (native, wasm) = (measured.native_ms / measured.n, measured.wasm_ms / measured.n);
-    let what = |how: &str| format!("default run of the quorum lab, {how}");
+    let label = |how: &str| format!("default run of the quorum lab, {how}");
     [
-        time_row(what("native"), native, "budget", BUDGET_MS),
-        time_row(what("wasm in Chromium"), wasm, "budget", BUDGET_MS),
+        time_row(label("native"), native, "budget", BUDGET_MS),
+        time_row(label("wasm in Chromium"), wasm, "budget", BUDGET_MS),
     ]
 }
 
 fn delivery_rows(protocol: &str, measured: &Measured) -> [Row; 3] {
     let (native, wasm) = (measured.per_s(measured.native_ms), measured.per_s(measured.wasm_ms));
-    let what = |how: &str| {
+    let label = |how: &str| {
         let n = measured.n;
         format!(
             "{protocol}: simulated deliveries with full trace and fingerprint ({n} among 9 replicas, 9 clients), {how}"
         )
     };
     [
-        rate_row(what("native"), native, "aim for wasm", DELIVERIES_AIM),
-        rate_row(what("wasm in Chromium"), wasm, "aim", DELIVERIES_AIM),
-        rate_row(what("wasm in Chromium"), wasm, "native", native),
+        rate_row(label("native"), native, "aim for wasm", DELIVERIES_AIM),
+        rate_row(label("wasm in Chromium"), wasm, "aim", DELIVERIES_AIM),
+        rate_row(label("wasm in Chromium"), wasm, "native", native),
     ]
 }
 
 fn replay_row(n: u8, measured: &Measured) -> Row {
     let (ms, trials) = (measured.wasm_ms, measured.n);
-    let what = format!("WARS: {trials} trials evaluated again, N={n}, wasm in Chromium, {ms:.1} ms");
-    rate_row(what, measured.per_s(ms), "prototype", REPLAYED_BEFORE)
+    let label = format!("WARS: {trials} trials evaluated again, N={n}, wasm in Chromium, {ms:.1} ms");
+    rate_row(label, measured.per_s(ms), "prototype", REPLAYED_BEFORE)
 }
 
 fn draw_row(n: u8, measured: &Measured) -> Row {
     let (ms, draws) = (measured.wasm_ms, measured.n);
-    let what = format!("WARS: {draws} latencies drawn, N={n}, wasm in Chromium, {ms:.1} ms");
-    rate_row(what, measured.per_s(ms), "prototype", DRAWN_BEFORE)
+    let label = format!("WARS: {draws} latencies drawn, N={n}, wasm in Chromium, {ms:.1} ms");
+    rate_row(label, measured.per_s(ms), "prototype", DRAWN_BEFORE)
 }
 
 #[cfg(test)]

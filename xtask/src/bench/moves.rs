@@ -21,10 +21,10 @@ pub fn rows(dist: PathBuf) -> Result<Vec<Row>> {
 }
 
 fn rows_of(numbers: &BTreeMap<String, f64>) -> Result<Vec<Row>> {
-    let row = |(name, what, budget): &(&str, &str, f64)| {
+    let row = |(name, label, budget): &(&str, &str, f64)| {
         let value = *numbers.get(*name).with_context(|| format!("the browser measured no {name}"))?;
-        let (what, against) = (format!("{what}, median of 5"), format!("budget {budget:.0} ms"));
-        Ok(Row { what, value: format!("{value:.0} ms"), against, ratio: value / budget })
+        let (label, against) = (format!("{label}, median of 5"), format!("budget {budget:.0} ms"));
+        Ok(Row { label, value: format!("{value:.0} ms"), against, ratio: value / budget })
     };
     MOVES.iter().map(row).collect()
 }

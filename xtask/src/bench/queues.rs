@@ -23,8 +23,8 @@ pub fn rows(programs: &Programs) -> Result<Vec<Row>> {
     let mut numbers = in_node(programs, queue.n)?;
     numbers.extend(in_simpy()?);
     for (name, program) in [("queue", "queue_million"), ("storm", "storm")] {
-        for what in ["mean", "half"] {
-            numbers.insert(format!("ours-{name}-{what}"), programs.printed(program, what)?);
+        for figure in ["mean", "half"] {
+            numbers.insert(format!("ours-{name}-{figure}"), programs.printed(program, figure)?);
         }
     }
     rows_of(&queue, &storm, &numbers)

@@ -37,14 +37,14 @@ pub fn rows(dist: PathBuf) -> Result<Vec<Row>> {
         let times = in_chromium(&["slide", "slide", &format!("{lab}?n={n}")])?;
         rows.extend(slide_rows(n, &times)?);
     }
-    for (query, what) in [("", "two systems of three"), ("?side=levels&nodes=5", "three systems of five")] {
+    for (query, label) in [("", "two systems of three"), ("?side=levels&nodes=5", "three systems of five")] {
         let times = in_chromium(&["timeout", "timeout", &format!("{site}labs/cap/{query}")])?;
-        rows.extend(step_rows(&format!("CAP lab, {what} replicas: its slider"), "timeout", &times)?);
+        rows.extend(step_rows(&format!("CAP lab, {label} replicas: its slider"), "timeout", &times)?);
     }
-    for (query, what) in LIVE {
+    for (query, label) in LIVE {
         let times = in_chromium(&["live", "live", &format!("{lab}?{query}")])?;
-        rows.extend(step_rows(&format!("quorum lab going on, {what}: a press on a server"), "live", &times)?);
-        rows.extend(live_rows(what, &times)?);
+        rows.extend(step_rows(&format!("quorum lab going on, {label}: a press on a server"), "live", &times)?);
+        rows.extend(live_rows(label, &times)?);
     }
     let frames = in_chromium(&["play", "play", &format!("{lab}?{}", busy_link())])?;
     rows.extend(frame_rows(&frames)?);
@@ -55,17 +55,17 @@ pub fn rows(dist: PathBuf) -> Result<Vec<Row>> {
             rows.extend(step_rows(&format!("lab {lab}: its first control"), "control", &times)?);
         }
     }
-    for (what, lab, promise, budget_s) in LONG {
+    for (label, lab, promise, budget_s) in LONG {
         let (measure, address) = (promise.map_or("trials", |_| "search"), format!("{site}labs/{lab}"));
-        rows.push(long_row(what, budget_s, &in_chromium(&[measure, "long", &address, promise.unwrap_or_default()])?)?);
+        rows.push(long_row(label, budget_s, &in_chromium(&[measure, "long", &address, promise.unwrap_or_default()])?)?);
     }
     Ok(rows)
 }
 
-fn long_row(what: &str, budget_s: f64, numbers: &BTreeMap<String, f64>) -> Result<Row> {
+fn long_row(label: &str, budget_s: f64, numbers: &BTreeMap<String, f64>) -> Result<Row> {
     let (seconds, frames) = (number(numbers, "long")? / 1_000.0, number(numbers, "long-frames")?);
     Ok(Row {
-        what: what.into(),
+        label: label.into(),
         value: format!("{seconds:.2} s, at {frames:.0} frames a second"),
         against: format!("budget {budget_s} s"),
         ratio: seconds / budget_s,
@@ -79,8 +79,8 @@ fn number(numbers: &BTreeMap<String, f64>, name: &str) -> Result<f64> {
 fn slide_rows(n: u8, times: &BTreeMap<String, f64>) -> Result<Vec<Row>> {
     let mut rows = Vec::new();
     for slider in ["r", "n"] {
-        let what = format!("quorum lab at N={n}: slider {}", slider.to_uppercase());
-        rows.extend(step_rows(&what, &format!("slide-{slider}"), times)?);
+        let label = format!("quorum lab at N={n}: slider {}", slider.to_uppercase());
+        rows.extend(step_rows(&label, &format!("slide-{slider}"), times)?);
     }
     Ok(rows)
 }
@@ -92,7 +92,7 @@ fn step_rows(slider: &str, name: &str, times: &BTreeMap<String, f64>) -> Result<
         for (mark, which) in [("", "median"), ("-worst", "worst")] {
             let value = number(times, &format!("{name}-{slow}{mark}"))?;
             rows.push(Row {
-                what: format!("{slider} to paint{how}, {which} of 24"),
+                label: format!("{slider} to paint{how}, {which} of 24"),
                 value: format!("{value:.1} ms"),
                 against: format!("budget {budget:.0} ms"),
                 ratio: value / budget,
@@ -112,11 +112,11 @@ fn busy_link() -> String {
     format!("n=9&r=1&w=1&lat=20ms..60ms&do={}", steps.collect::<Vec<_>>().join(";"))
 }
 
-fn live_rows(what: &str, numbers: &BTreeMap<String, f64>) -> Result<Vec<Row>> {
+fn live_rows(label: &str, numbers: &BTreeMap<String, f64>) -> Result<Vec<Row>> {
     let row = |(slow, how, _): (&str, &str, f64)| {
         let value = number(numbers, &format!("live-frames-{slow}"))?;
         Ok(Row {
-            what: format!("quorum lab going on, {what}{how}: frames in a second"),
+            label: format!("quorum lab going on, {label}{how}: frames in a second"),
             value: format!("{value:.1}"),
             against: format!("budget {FRAMES_BUDGET:.0}"),
             ratio: value / FRAMES_BUDGET,
@@ -131,7 +131,7 @@ fn frame_rows(frames: &BTreeMap<String, f64>) -> Result<Vec<Row>> {
         let value = number(frames, &format!("play-{slow}"))?;
         let late = number(frames, &format!("play-{slow}-late"))?;
         rows.push(Row {
-            what: format!(
+            label: format!(
                 "quorum lab playing, 9 replicas{how}: frames in a second ({late:.0} % after more than 20 ms)"
             ),
             value: format!("{value:.1}"),
@@ -141,7 +141,7 @@ fn frame_rows(frames: &BTreeMap<String, f64>) -> Result<Vec<Row>> {
     }
     let flying = number(frames, "play-1x-flying")?;
     rows.push(Row {
-        what: "the same: messages in flight, as the page says, median".into(),
+        label: "the same: messages in flight, as the page says, median".into(),
         value: format!("{flying:.0}"),
         against: format!("aim {FLYING_AIM:.0}"),
         ratio: flying / FLYING_AIM,

@@ -29,11 +29,11 @@ pub fn rows(programs: &Programs) -> Result<Vec<Row>> {
         rows.extend(against(theirs, lookups.n, &numbers)?);
     }
     rows.extend(elsewhere(&lookups, &rebuilds));
-    for (program, what) in [
+    for (program, label) in [
         ("place_million", "a million keys placed by five strategies"),
         ("plan_million", "a million keys on ten nodes of 100 tokens, and again when a node has joined"),
     ] {
-        rows.extend(million(what, &programs.measure(program)?));
+        rows.extend(million(label, &programs.measure(program)?));
     }
     Ok(rows)
 }
@@ -59,15 +59,15 @@ fn number(numbers: &BTreeMap<String, f64>, name: &str) -> Result<f64> {
 }
 
 /// Millions in a second, with two digits: some do not reach one.
-fn rate_row(what: String, per_s: f64, name: &str, against_per_s: f64) -> Row {
+fn rate_row(label: String, per_s: f64, name: &str, against_per_s: f64) -> Row {
     let shown = |per_s: f64| format!("{:.2} M/s", per_s / 1e6);
     let against = format!("{name} {}", shown(against_per_s));
-    Row { what, value: shown(per_s), against, ratio: per_s / against_per_s }
+    Row { label, value: shown(per_s), against, ratio: per_s / against_per_s }
 }
 
 fn against(theirs: &str, n_keys: f64, numbers: &BTreeMap<String, f64>) -> Result<[Row; 3]> {
-    let ours = |what: &str| number(numbers, &format!("ours-{what}"));
-    let their = |what: &str| number(numbers, &format!("{theirs}-{what}"));
+    let ours = |key: &str| number(numbers, &format!("ours-{key}"));
+    let their = |key: &str| number(numbers, &format!("{theirs}-{key}"));
     let per_s = |ms: f64| n_keys / ms * 1_000.0;
     let aim = if theirs == THEIRS[0] { format!(" (aim {LOOKUPS_AIM:.0} times)") } else { String::new() };
     Ok([
@@ -84,7 +84,7 @@ fn against(theirs: &str, n_keys: f64, numbers: &BTreeMap<String, f64>) -> Result
             their("rebuild")?,
         ),
         Row {
-            what: "memory of a virtual node".into(),
+            label: "memory of a virtual node".into(),
             value: format!("{:.1} bytes", ours("bytes")?),
             against: format!("npm {theirs} {:.1} bytes", their("bytes")?),
             ratio: ours("bytes")? / their("bytes")?,
@@ -95,11 +95,11 @@ fn against(theirs: &str, n_keys: f64, numbers: &BTreeMap<String, f64>) -> Result
 fn elsewhere(lookups: &Measured, rebuilds: &Measured) -> [Row; 2] {
     let (native, wasm) = (lookups.per_s(lookups.native_ms), lookups.per_s(lookups.wasm_ms));
     let each = |ms: f64| ms / rebuilds.n;
-    let what = "ring of 100 × 100 tokens";
+    let label = "ring of 100 × 100 tokens";
     [
-        rate_row(format!("{what}: lookups by key, wasm in Chromium"), wasm, "native", native),
+        rate_row(format!("{label}: lookups by key, wasm in Chromium"), wasm, "native", native),
         time_row(
-            format!("{what} made anew, wasm in Chromium"),
+            format!("{label} made anew, wasm in Chromium"),
             each(rebuilds.wasm_ms),
             "native",
             each(rebuilds.native_ms),
@@ -107,8 +107,8 @@ fn elsewhere(lookups: &Measured, rebuilds: &Measured) -> [Row; 2] {
     ]
 }
 
-fn million(what: &str, measured: &Measured) -> [Row; 2] {
-    let row = |how: &str, name: &str, against| time_row(format!("{what}, {how}"), measured.wasm_ms, name, against);
+fn million(label: &str, measured: &Measured) -> [Row; 2] {
+    let row = |how: &str, name: &str, against| time_row(format!("{label}, {how}"), measured.wasm_ms, name, against);
     [row("wasm in Chromium", "budget", MILLION_BUDGET_MS), row("wasm in Chromium", "native", measured.native_ms)]
 }
 

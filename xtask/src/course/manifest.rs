@@ -127,7 +127,7 @@ fn scorm(scorm: &Scorm, courses: &[Course], shared: &BTreeSet<String>) -> String
 }
 
 fn cmi5(courses: &[Course]) -> String {
-    let said = |element: &str, text: &str| {
+    let localised = |element: &str, text: &str| {
         format!("<{element}><langstring lang=\"en\">{}</langstring></{element}>", escape(text))
     };
     let identifier = identifier(courses);
@@ -144,15 +144,15 @@ fn cmi5(courses: &[Course]) -> String {
             parts,
             "  <au id=\"urn:faultline:{subject}:{id}\" moveOn=\"Completed\" masteryScore=\"{mastery}\">\n    {}\n    {}\n    \
              <url>{launch}</url>\n    <launchParameters>pass={PASS}</launchParameters>\n  </au>\n",
-            said("title", &course.title),
-            said("description", &course.question),
+            localised("title", &course.title),
+            localised("description", &course.question),
         );
     }
     format!(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
          <courseStructure xmlns=\"https://w3id.org/xapi/profiles/cmi5/v1/CourseStructure.xsd\">\n  \
          <course id=\"urn:{identifier}:course\">\n    {}\n    {}\n  </course>\n{parts}</courseStructure>\n",
-        said("title", &title(courses)),
-        said("description", about),
+        localised("title", &title(courses)),
+        localised("description", about),
     )
 }

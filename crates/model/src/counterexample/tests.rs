@@ -317,7 +317,7 @@ fn the_digest_of_a_raft_server_tells_apart_what_printing_does() {
 #[test]
 fn a_state_that_is_written_over_an_old_one_is_the_same_as_a_new_one() {
     let question = raft(Rules::without(Rule::KeepLog), Property::NoStaleRead, 4);
-    let told = |rest: &Rest<Raft>| {
+    let summary = |rest: &Rest<Raft>| {
         let servers: Vec<_> = rest.servers.iter().map(|server| &server.state).collect();
         (format!("{servers:?}"), rest.fingerprint())
     };
@@ -332,7 +332,7 @@ fn a_state_that_is_written_over_an_old_one_is_the_same_as_a_new_one() {
             new = fresh.after(&new, happens);
             let next = thrifty.after(&old, happens);
             thrifty.recycle(std::mem::replace(&mut old, next));
-            assert_eq!(told(&old), told(&new));
+            assert_eq!(summary(&old), summary(&new));
         }
     }
 }

@@ -3,7 +3,8 @@
 //! A slice ends after some milliseconds, and the next one waits for its turn, so the page paints and listens between
 //! them. What is done in the first slice is there at once, in the rendering that asked for it: small settings never
 //! flicker. Otherwise the last outcome stays on the page, a bar says how far the new one is, and it can be stopped.
-//! Settings that change begin anew; what was begun for others is dropped.
+//! Settings that change begin anew; what was begun for others is dropped. After work that took several slices, the page
+//! paints before the first one: a slider would wait for it in vain.
 //!
 //! A job can also be offered to [`workers`]. The slices go on until a worker has begun it, and again if workers fail.
 //! So no page depends on them, and the answer is the same either way. First loads have this module, and it only asks
@@ -199,6 +200,7 @@ struct Runner {
     begun_ms: f64,
     told_ms: f64,
     units: u32,
+    n_slices: u32,
     /// The next turn; dropped with the component.
     timer: Option<Timeout>,
 }
@@ -278,12 +280,15 @@ impl Runner {
         if self.key.as_ref().is_some_and(|known| (key.is_same)(&*known.value, &*key.value)) {
             return false;
         }
+        let was_long = self.job.is_some() || self.n_slices > 1;
         let now = clock_ms();
         let job = make();
         *self =
             Runner { output: self.output.take(), job, begun_ms: now, told_ms: now, units: UNITS, ..Runner::default() };
         self.key = Some(key);
-        self.slice(if is_first { FIRST_MS } else { SLICE_MS }, clock_ms);
+        if !was_long {
+            self.slice(if is_first { FIRST_MS } else { SLICE_MS }, clock_ms);
+        }
         self.job.is_some()
     }
 
@@ -311,6 +316,7 @@ impl Runner {
     /// Works until it is done or the time is up. A clock that was put back ends a slice, too.
     fn slice(&mut self, limit_ms: f64, clock_ms: &dyn Fn() -> f64) {
         let Some(mut job) = self.job.take() else { return };
+        self.n_slices += 1;
         let begun = clock_ms();
         let mut now = begun;
         while (0.0..limit_ms).contains(&(now - begun)) {
@@ -415,10 +421,24 @@ mod tests {
         assert!(runner.take(key(2), count(1_000_000), &clock));
         assert_eq!((output(&runner), runner.is_settled), (Some(10), false));
         assert!(!runner.take(key(2), count(7), &clock), "the same settings are not begun twice");
-        assert!(!runner.take(key(3), count(20), &clock));
+        runner.take(key(3), count(20), &clock);
+        runner.turn(&clock);
         assert_eq!((output(&runner), runner.is_settled), (Some(20), true));
         assert!(!runner.take(key(4), Box::new(|| None), &clock), "something that it needs is missing");
         assert_eq!((output(&runner), runner.is_settled), (Some(20), false));
+    }
+
+    #[test]
+    fn after_long_work_the_page_paints_first_and_after_short_work_it_does_not() {
+        let (mut runner, clock) = (Runner::default(), clock(1.0));
+        runner.take(key(1), count(50_000), &clock);
+        while runner.is_going() {
+            runner.turn(&clock);
+        }
+        assert!(runner.take(key(2), count(10), &clock), "not even so little is done at once");
+        runner.turn(&clock);
+        assert!(!runner.take(key(3), count(20), &clock));
+        assert_eq!(output(&runner), Some(20));
     }
 
     #[test]

@@ -43,7 +43,6 @@ struct Row {
 
 /// Measures everything and prints the table; with the folder of another page, only ours beside it.
 pub fn run(other: Option<&Path>) -> Result<()> {
-    setup::ensure(setup::BUILD)?;
     setup::ensure(setup::SITE)?;
     build::run(build::Plan::new(build::Kind::Release))?;
     let dist = crate::root().join("dist");

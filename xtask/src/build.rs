@@ -102,7 +102,7 @@ impl Plan {
 
 /// Builds `dist/` and prints what is in it, and what it weighs.
 pub fn run(plan: Plan) -> Result<()> {
-    setup::ensure(setup::BUILD)?;
+    setup::begin_build()?;
     let start = Instant::now();
     let dev = plan.kind.is_dev();
     let plan = Plan { is_kept: plan.is_kept && !dev, ..plan };

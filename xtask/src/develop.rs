@@ -30,9 +30,9 @@ const KNOBS: &str = "lab-";
 type Step = (&'static str, &'static str, &'static str);
 
 const STEPS: [Step; 4] = [
-    ("tools", "some minutes on a new machine", "at once"),
-    ("texts", "half a minute", "a second"),
-    ("program", "2 to 3 minutes", "half a minute"),
+    ("tools", "some seconds on a new machine", "at once"),
+    ("texts", "a minute", "a second"),
+    ("program", "3 to 6 minutes", "half a minute"),
     ("site", "a second", "a second"),
 ];
 
@@ -54,7 +54,7 @@ impl Site {
 
     /// Builds what a change calls for. If it `is_light`, no source of the program has changed.
     pub fn build(&mut self, is_light: bool) -> Result<()> {
-        self.step(0, || setup::ensure(setup::BUILD))?;
+        self.step(0, setup::begin_build)?;
         let texts = crate::root().join(build::WORK).join("texts");
         self.step(1, || {
             let mut cargo = shell::cargo();

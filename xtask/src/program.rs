@@ -112,6 +112,7 @@ fn anonymous_paths() -> String {
 
 /// Makes what a browser loads from a wasm file.
 pub fn bundle(wasm: &Path, folder: &Path, is_split: bool) -> Result<()> {
+    setup::ensure_bundler()?;
     let mut bundle = shell::command(bundler::path(bundler::BUNDLE)?);
     bundle.arg(wasm).arg(folder).args(is_split.then_some("--split"));
     shell::run(&mut bundle, "making the program's glue")

@@ -13,7 +13,10 @@ use std::{
     env, fs,
     path::{Path, PathBuf},
     process::Command,
-    sync::atomic::{AtomicBool, Ordering},
+    sync::{
+        Mutex,
+        atomic::{AtomicBool, Ordering},
+    },
     time::Instant,
 };
 
@@ -30,7 +33,7 @@ pub struct Tool {
 }
 
 /// For `cargo xtask build` and `serve`.
-pub const BUILD: &[Tool] = &[RUSTC, WASM_TARGET, NODE, SHRINKERS, NPM_SCRIPTS, BUNDLER];
+const BUILD: &[Tool] = &[RUSTC, WASM_TARGET, NODE, SHRINKERS, NPM_SCRIPTS];
 /// For the formatter and the lints.
 pub const LINT: &[Tool] = &[RUSTC, COMPONENTS, WASM_TARGET];
 /// For native tests.
@@ -139,7 +142,7 @@ const PYTHON: Tool = Tool { name: "Python", find: find_python, effort: "", insta
 /// Sets up everything and lists it.
 pub fn run() -> Result<()> {
     let mut seen: Vec<&str> = Vec::new();
-    for tool in [LINT, BROWSER, BUILD, SITE, RINGS, QUEUES].into_iter().flatten() {
+    for tool in [LINT, BROWSER, BUILD, &[BUNDLER], SITE, RINGS, QUEUES].into_iter().flatten() {
         if !seen.contains(&tool.name) {
             seen.push(tool.name);
             let found = ensure_one(tool)?;
@@ -152,6 +155,22 @@ pub fn run() -> Result<()> {
 /// Installs what is missing; silent where nothing is.
 pub fn ensure(tools: &[Tool]) -> Result<()> {
     tools.iter().try_for_each(|tool| ensure_one(tool).map(drop))
+}
+
+/// Installs what a build needs. What cuts the program takes minutes, and is needed only once that is compiled: it is
+/// begun beside this thread, and [`ensure_bundler`] waits for it.
+pub fn begin_build() -> Result<()> {
+    ensure(BUILD)?;
+    // Whoever waits for it tries again, and hears why it fails.
+    shell::beside(ensure_bundler);
+    Ok(())
+}
+
+/// Installs what cuts the program, or waits for the thread that does.
+pub fn ensure_bundler() -> Result<()> {
+    static TURN: Mutex<()> = Mutex::new(());
+    let _turn = TURN.lock();
+    ensure(&[BUNDLER])
 }
 
 fn ensure_one(tool: &Tool) -> Result<String> {

@@ -145,7 +145,7 @@ const STEPS: &[Step] = &[
         needs: setup::NATIVE,
         run: |_| cargo("native tests", "test --workspace"),
     },
-    Step { name: "release build", group: Group::E2e, needs: setup::BUILD, run: release_build },
+    Step { name: "release build", group: Group::E2e, needs: &[], run: release_build },
     Step { name: "sizes", group: Group::E2e, needs: &[], run: |_| build::check_sizes(&crate::root().join("dist")) },
     Step { name: "end-to-end tests in Chromium", group: Group::E2e, needs: setup::SITE, run: end_to_end },
     Step { name: "wasm tests in Chromium", group: Group::Browser, needs: setup::BROWSER, run: browser_tests },
@@ -191,7 +191,8 @@ pub fn run(options: &Options) -> Result<()> {
 
 /// Makes the program, and sets up what the steps after it need: nobody else does so meanwhile.
 fn program() -> Result<Program> {
-    [setup::BROWSER, setup::BUILD, setup::SITE].into_iter().try_for_each(setup::ensure)?;
+    [setup::BROWSER, setup::SITE].into_iter().try_for_each(setup::ensure)?;
+    setup::begin_build()?;
     let start = Instant::now();
     let parts = build::program(Kind::Release)?;
     Ok(Program { parts, time: start.elapsed() })

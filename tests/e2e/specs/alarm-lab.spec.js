@@ -1,8 +1,7 @@
 // The lab on alarms: its story, months without trouble, and the rules for Prometheus.
 import { readFile } from "node:fs/promises";
-import { AxeBuilder } from "@axe-core/playwright";
 import { expect, open, openWhole, test } from "../support/faultline.js";
-import { expectToFit } from "../support/look.js";
+import { axe, expectToFit } from "../support/look.js";
 
 const LAB = "labs/alarm/";
 
@@ -63,8 +62,8 @@ test("all rules are saved as a file for Prometheus, or only those of the run", a
 for (const query of ["", "?errors=0s%200.05%25&load=10"]) {
   test(`axe is content with ${query || "the story"}`, { tag: "@phone" }, async ({ page }) => {
     await openWhole(page, `${LAB}${query}`);
-    const axe = await new AxeBuilder({ page }).setLegacyMode().analyze();
-    expect(axe.violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`)).toEqual([]);
+    const { violations } = await axe(page).analyze();
+    expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`)).toEqual([]);
     await expectToFit(page);
   });
 }

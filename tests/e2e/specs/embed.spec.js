@@ -1,8 +1,8 @@
 // Faultline in a page of another site: three frames by one script, each with its own wishes; hostile hosts and links.
 import { readFileSync } from "node:fs";
-import { AxeBuilder } from "@axe-core/playwright";
 import { open, ROUTES } from "../support/faultline.js";
 import { expect, frameOf, listenToElements, test } from "../support/host.js";
+import { axe } from "../support/look.js";
 
 /** An element with these attributes, and its id for content. */
 function element(id, attributes) {
@@ -552,7 +552,7 @@ for (const [name, path] of [
       await expect(page.getByRole("link", { name: "Open in Faultline" })).toBeVisible();
       if (path.includes("goal=")) await expect(page.getByRole("region", { name: "Goal" })).toBeVisible();
       const tags = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
-      const { violations } = await new AxeBuilder({ page }).setLegacyMode().withTags(tags).analyze();
+      const { violations } = await axe(page).withTags(tags).analyze();
       const said = ({ id, nodes }) => nodes.map(({ target, failureSummary }) => `${id} ${target} ${failureSummary}`);
       expect(violations.flatMap(said)).toEqual([]);
     });

@@ -1,7 +1,6 @@
 // The lab on self-healing: its story, and what else can happen to the pods.
-import { AxeBuilder } from "@axe-core/playwright";
 import { expect, open, openWhole, parameter, test } from "../support/faultline.js";
-import { expectToFit } from "../support/look.js";
+import { axe, expectToFit } from "../support/look.js";
 
 const LAB = "labs/healing/";
 
@@ -44,8 +43,8 @@ test("by keyboard alone: the run goes on from event to event", async ({ page }) 
 for (const query of ["", "?trouble=load&pods=3&busy=67&scale=80", "?trouble=bug"]) {
   test(`axe is content with ${query || "the story"}`, { tag: "@phone" }, async ({ page }) => {
     await openWhole(page, `${LAB}${query}`);
-    const axe = await new AxeBuilder({ page }).setLegacyMode().analyze();
-    expect(axe.violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`)).toEqual([]);
+    const { violations } = await axe(page).analyze();
+    expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`)).toEqual([]);
     await expectToFit(page);
   });
 }

@@ -1,7 +1,6 @@
 // The placement lab: the same keys under five strategies, what requests touch, salting, and people's own keys.
-import { AxeBuilder } from "@axe-core/playwright";
 import { expect, openWhole as open, parameter, test } from "../support/faultline.js";
-import { expectToFit } from "../support/look.js";
+import { axe, expectToFit } from "../support/look.js";
 
 const LAB = "labs/placement/";
 
@@ -109,7 +108,7 @@ test("nothing stands in anybody's way, by day and by night", { tag: "@phone" }, 
   for (const colorScheme of ["light", "dark"]) {
     await page.emulateMedia({ colorScheme });
     await open(page, `${LAB}?data=users&access=celebrity&hot=1&weights=2`);
-    const { violations } = await new AxeBuilder({ page }).setLegacyMode().analyze();
+    const { violations } = await axe(page).analyze();
     expect(violations.map(({ id, nodes }) => [id, nodes.map((node) => node.target)])).toEqual([]);
   }
 });

@@ -1,7 +1,6 @@
 // Every lab's story as readers go through it: on a phone by tapping the large button, elsewhere by keyboard alone.
-import { AxeBuilder } from "@axe-core/playwright";
 import { expect, open, ROUTES, test } from "../support/faultline.js";
-import { smallLetters } from "../support/look.js";
+import { axe, smallLetters } from "../support/look.js";
 
 /** The smallest letters in a picture, in pixels on the screen. */
 const LETTERS_MIN = 12;
@@ -31,7 +30,7 @@ for (const lab of LABS) {
       expect(await smallLetters(page, "#picture", LETTERS_MIN), `step ${nth}`).toEqual([]);
       if (!isMobile) {
         // The rest of the page is seen in a11y.spec.js.
-        const { violations } = await new AxeBuilder({ page }).setLegacyMode().include(".story").analyze();
+        const { violations } = await axe(page).include(".story").analyze();
         expect(violations.map(({ id, nodes }) => [id, nodes.map(({ target }) => target)]), `step ${nth}`).toEqual([]);
       }
       const isAsked = (await story.locator(".guesses").count()) > 0;

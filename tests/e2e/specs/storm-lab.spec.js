@@ -1,7 +1,6 @@
 // The lab on retry storms: its story, the settings that bring the service back, and what else would.
-import { AxeBuilder } from "@axe-core/playwright";
 import { expect, open, openWhole, parameter, test } from "../support/faultline.js";
-import { expectToFit } from "../support/look.js";
+import { axe, expectToFit } from "../support/look.js";
 
 const LAB = "labs/storm/";
 
@@ -62,8 +61,8 @@ test("the lesson's figure tells the time of its long run in seconds", async ({ p
 for (const query of ["", "?queue=100", "?breaker=polly&run=60s"]) {
   test(`axe is content with ${query || "the story"}`, { tag: "@phone" }, async ({ page }) => {
     await openWhole(page, `${LAB}${query}`);
-    const axe = await new AxeBuilder({ page }).setLegacyMode().analyze();
-    expect(axe.violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`)).toEqual([]);
+    const { violations } = await axe(page).analyze();
+    expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`)).toEqual([]);
     await expectToFit(page);
   });
 }

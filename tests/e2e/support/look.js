@@ -4,6 +4,11 @@ import { expect } from "@playwright/test";
 
 const TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
 
+/** Axe for a page, without its frames. It describes only what it finds wrong: naming all that passes takes it long. */
+export function axe(page) {
+  return new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ["violations"] });
+}
+
 /**
  * Lays out the panels that wait to be scrolled to: where they are not, axe would measure what they do not show. Of long
  * lists the first entries stand for the others, which are alike and take axe half a minute.
@@ -24,8 +29,8 @@ export async function expectNoViolations(page) {
   for (const colorScheme of isPhone ? ["light"] : ["light", "dark"]) {
     await page.emulateMedia({ colorScheme });
     // A page in a frame has landmarks of its own, and is looked at by itself.
-    const axe = new AxeBuilder({ page }).setLegacyMode().exclude("iframe");
-    const { violations } = await (colorScheme === "light" ? axe.withTags(TAGS) : axe.withRules("color-contrast")).analyze();
+    const own = axe(page).exclude("iframe");
+    const { violations } = await (colorScheme === "light" ? own.withTags(TAGS) : own.withRules("color-contrast")).analyze();
     const said = violations.flatMap(({ id, help, nodes }) =>
       nodes.map(({ target, failureSummary }) => `${colorScheme}: ${id}: ${help}\n  ${target}\n  ${failureSummary}`),
     );

@@ -1,7 +1,7 @@
 //! What the site may weigh. The tests fail above a limit, and say what is largest.
 //!
 //! All sizes are with gzip, as most hosts send files. A first load is what a page needs until it can be used, without
-//! fonts ([`load`](crate::load)).
+//! fonts ([`load`](crate::load)). The build aims lower when it packs the parts ([`parts`](crate::parts)).
 
 use crate::{
     load::{self, Load},
@@ -11,47 +11,36 @@ use crate::{
 use anyhow::{Result, bail};
 use std::collections::BTreeMap;
 
-/// The first load of any page, until it can be used.
-pub const FIRST_LOAD: u64 = 325_000;
-/// The first load of a page that asks cards, with the runs that it plays.
-pub const FIRST_LOAD_OF_CARDS: u64 = 365_000;
-/// The first load of a page that is read, and of a lab until its picture can be played.
-pub const FIRST_LOAD_OF_LAB: u64 = 305_000;
-/// The first load of the home page. The build aims at that of a lab, and misses it a little where parts share much.
-pub const FIRST_LOAD_OF_HOME: u64 = 310_000;
-/// Labs that need more, and what they may load: both run several protocols side by side.
-const LARGER: [(&str, u64); 2] = [("families", 320_000), ("cap", 315_000)];
-/// The build aims at the limits above, and misses them by up to a tenth where parts share much: so much is borne.
-const BORNE_PERCENT: u64 = 10;
+/// What a first load may come to, by how the page's address begins; the first row that fits counts.
+const FIRST_LOADS: [(&str, u64); 7] = [
+    // These two run several protocols side by side.
+    ("labs/families/", 357_500),
+    ("labs/cap/", 346_500),
+    ("labs/", OF_LAB),
+    ("topics/", OF_LAB),
+    ("cards/", OF_CARDS),
+    ("study/", OF_CARDS),
+    ("tonight/", OF_CARDS),
+];
+/// Of a page that is read, and of a lab until its picture can be played.
+const OF_LAB: u64 = 335_500;
+/// Of a page that asks cards, with the runs that it plays.
+const OF_CARDS: u64 = 401_500;
+/// Of the home page.
+const OF_HOME: u64 = 341_000;
+/// Of any other page.
+const OF_OTHERS: u64 = 357_500;
 /// What a browser keeps for times without a network.
 pub const OFFLINE_COPY: u64 = 1_850_000;
 /// All fonts together, which come beside that.
 pub const FONTS: u64 = 80_000;
-/// The pages that ask cards.
-const ASKING: [&str; 3] = ["cards/", "study/", "tonight/"];
 /// How many files are named.
 const NAMED: usize = 5;
 
 /// What a page's first load may come to in the end.
 pub fn of_page(load: &Load) -> u64 {
-    let aim = match load.address.as_str() {
-        "" => FIRST_LOAD_OF_HOME,
-        // It shares code with three other labs, and takes along a little of each.
-        "labs/families/" => FIRST_LOAD,
-        address if address.starts_with("topics/") => FIRST_LOAD_OF_LAB,
-        address if ASKING.iter().any(|page| address.starts_with(page)) => FIRST_LOAD_OF_CARDS,
-        address => address.strip_prefix("labs/").map_or(FIRST_LOAD, |lab| of_lab(lab.trim_end_matches('/'))),
-    };
-    borne(aim)
-}
-
-fn borne(aim: u64) -> u64 {
-    aim + aim * BORNE_PERCENT / 100
-}
-
-/// What the build aims at for the first load of a lab.
-pub fn of_lab(lab: &str) -> u64 {
-    LARGER.iter().find(|(name, _)| *name == lab).map_or(FIRST_LOAD_OF_LAB, |(_, limit)| *limit)
+    let row = FIRST_LOADS.iter().find(|(start, _)| load.address.starts_with(start));
+    row.map_or(if load.address.is_empty() { OF_HOME } else { OF_OTHERS }, |(_, limit)| *limit)
 }
 
 /// What a browser keeps of these files.
@@ -108,11 +97,10 @@ mod tests {
             Load { address: address.to_string(), files: files.into() }
         };
         let check = |loads: &[Load]| check(loads, &BTreeMap::new());
-        let (of_lab, other) = (borne(FIRST_LOAD_OF_LAB) - 1_000, borne(FIRST_LOAD) - 1_000);
-        assert!(check(&[load("labs/raft/", of_lab), load("study/", other)]).is_ok());
+        let (of_lab, other) = (OF_LAB - 1_000, OF_OTHERS - 1_000);
+        assert!(check(&[load("labs/raft/", of_lab), load("exam/", other)]).is_ok());
         let error = check(&[load("labs/raft/", of_lab + 1)]).expect_err("too large").to_string();
-        let limit = borne(FIRST_LOAD_OF_LAB);
-        let [bytes, limit] = [limit + 1, limit].map(kilobytes);
+        let [bytes, limit] = [OF_LAB + 1, OF_LAB].map(kilobytes);
         assert!(error.contains(&format!("the first load of labs/raft is {bytes}, the limit is {limit}")), "{error}");
         assert!(
             error.contains(&format!("largest: shared.bin {}, index.html 1.0 kB", kilobytes(of_lab + 1))),

@@ -7,9 +7,7 @@
 //! The splitter's own script fetches each module by itself. `xtask/tools/parts.js` takes its place.
 
 use crate::{
-    bundler,
-    limits::{self, FIRST_LOAD, FIRST_LOAD_OF_LAB},
-    offline,
+    bundler, offline,
     program::{FOLDER, MAIN},
     shell,
     sizes::{about_gzip, gzip},
@@ -29,6 +27,12 @@ const CONTRACT: [&str; 3] = [
     "sharedImports.__wasm_split.__indirect_function_table.get(callbackIndex)(callbackData, success)",
     "initSync(undefined, undefined)",
 ];
+/// The first loads that packing aims at, with gzip: of any page, of a lab or a page that is read, and of labs that need
+/// more. Where parts share much it misses them by up to a tenth, so the tests have [`limits`](crate::limits) of their
+/// own.
+const AIM: u64 = 325_000;
+const AIM_OF_LAB: u64 = 305_000;
+const LARGER: [(&str, u64); 2] = [("families", 320_000), ("cap", 315_000)];
 /// What another request is worth, in bytes before compression.
 const REQUEST: u64 = 2_500;
 /// What a page loads beside the program, with gzip and without its texts: HTML, style sheet, scripts.
@@ -135,18 +139,18 @@ fn with_followers(mut parts: Set, names: &[&str]) -> Set {
     parts
 }
 
-/// How many bytes with gzip a part may load, so that its pages keep within their limits; none for a part that comes
+/// How many bytes with gzip a part may load, so that its pages reach their aims; none for a part that comes
 /// when its page can be used already.
 fn room(name: &str, names: &[&str], main: u64) -> Option<u64> {
     let is_lab = names.contains(&format!("{name}_picture").as_str());
     let is_late = names.iter().any(|other| name.strip_prefix(other).is_some_and(|rest| rest.starts_with('_')));
-    let limit = match name {
-        _ if is_lab => limits::of_lab(name),
-        "opening" | "reading" => FIRST_LOAD_OF_LAB,
-        _ => FIRST_LOAD,
+    let aim = match name {
+        _ if is_lab => LARGER.iter().find(|(lab, _)| *lab == name).map_or(AIM_OF_LAB, |(_, aim)| *aim),
+        "opening" | "reading" => AIM_OF_LAB,
+        _ => AIM,
     };
     let texts = TEXTS.iter().find(|(part, _)| *part == name).map_or(0, |(_, bytes)| *bytes);
-    (!is_late).then(|| (limit - BESIDE - texts).saturating_sub(main).max(1))
+    (!is_late).then(|| (aim - BESIDE - texts).saturating_sub(main).max(1))
 }
 
 /// Merges packs so that parts exceed their rooms by as little as can be. What a part loads without need has

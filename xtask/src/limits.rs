@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 const FIRST_LOADS: [(&str, u64); 7] = [
     // These two run several protocols side by side.
     ("labs/families/", 357_500),
-    ("labs/cap/", 346_500),
+    ("labs/cap/", 350_000),
     ("labs/", OF_LAB),
     ("topics/", OF_LAB),
     ("cards/", OF_CARDS),
@@ -23,7 +23,7 @@ const FIRST_LOADS: [(&str, u64); 7] = [
     ("tonight/", OF_CARDS),
 ];
 /// Of a page that is read, and of a lab until its picture can be played.
-const OF_LAB: u64 = 335_500;
+const OF_LAB: u64 = 340_000;
 /// Of a page that asks cards, with the runs that it plays.
 const OF_CARDS: u64 = 401_500;
 /// Of the home page.

@@ -8,15 +8,13 @@
 
 use crate::{
     bundler, offline,
-    program::{FOLDER, MAIN},
+    program::{FOLDER, MAIN, PART_LOADER},
     shell,
     sizes::{about_gzip, gzip},
 };
 use anyhow::{Context, Result, ensure};
 use std::{array::from_fn, collections::BTreeMap, fmt::Write as _, fs, path::Path};
 
-/// The splitter's script, and ours with the same name and the same exports.
-const SCRIPT: &str = "__wasm_split.js";
 /// Which modules each part consists of, by the splitter.
 const LIST: &str = "parts.txt";
 /// Which modules become one, for the bundler.
@@ -67,7 +65,9 @@ struct Pack {
 /// The splitter works otherwise than its version that we know.
 pub fn pack(folder: &Path) -> Result<String> {
     let read = |name: &str| fs::read_to_string(folder.join(name)).with_context(|| format!("cannot read {name}"));
-    let script = read(SCRIPT)?;
+    // The splitter's script, and ours with the same name and the same exports.
+    let loader = PART_LOADER.replace(FOLDER, "");
+    let script = read(&loader)?;
     for part in CONTRACT {
         ensure!(script.contains(part), "the splitter's script has no `{part}`: compare xtask/tools/parts.js with it");
     }
@@ -94,7 +94,7 @@ pub fn pack(folder: &Path) -> Result<String> {
     }
     fs::remove_file(folder.join(LIST))?;
     let template = fs::read_to_string(crate::root().join("xtask/tools/parts.js")).context("cannot read parts.js")?;
-    fs::write(folder.join(SCRIPT), our_script(&template, &files)?)?;
+    fs::write(folder.join(loader), our_script(&template, &files)?)?;
     Ok(files.iter().map(|(name, files)| format!("{name} {}\n", files.join(" "))).collect())
 }
 

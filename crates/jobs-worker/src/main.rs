@@ -21,7 +21,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 const UNITS: u32 = 2_000;
 
 thread_local! {
-    static DESK: RefCell<Desk> = RefCell::default();
+    static SLOT: RefCell<JobSlot> = RefCell::default();
 }
 
 /// There is nothing to do before somebody asks.
@@ -30,22 +30,22 @@ fn main() {}
 /// Takes an order, or says how far the job is that is to go on.
 #[wasm_bindgen]
 pub fn ask(question: &str) -> String {
-    DESK.with_borrow_mut(|desk| desk.ask(question))
+    SLOT.with_borrow_mut(|slot| slot.ask(question))
 }
 
 /// Does a little of the job.
 #[wasm_bindgen]
 pub fn go_on() -> String {
-    DESK.with_borrow_mut(Desk::go_on)
+    SLOT.with_borrow_mut(JobSlot::go_on)
 }
 
 /// The job that a worker has.
 #[derive(Default)]
-struct Desk(Option<Begun>);
+struct JobSlot(Option<Begun>);
 
 type Begun = Box<dyn Job<Output = String>>;
 
-impl Desk {
+impl JobSlot {
     fn ask(&mut self, question: &str) -> String {
         if question != GO_ON {
             // The last job gives back its memory before the next one takes any.

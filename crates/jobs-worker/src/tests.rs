@@ -24,7 +24,7 @@ use super::*;
 #[derive(Default)]
 struct Thread {
     is_ready: bool,
-    desk: Desk,
+    slot: JobSlot,
     /// The number of the task that it works on.
     going: Option<String>,
     /// What is on its way to the page.
@@ -40,7 +40,7 @@ impl Line for Wire {
         thread.going = None;
         if text != STOP {
             let (number, question) = text.split_once('\n').expect("a number");
-            let report = thread.desk.ask(question);
+            let report = thread.slot.ask(question);
             thread.say(number, &report);
         }
     }
@@ -91,7 +91,7 @@ impl Browser {
             posted.iter().for_each(|posted| self.pool.hear(posted));
             let mut thread = thread.borrow_mut();
             if let Some(task) = thread.going.take() {
-                let report = thread.desk.go_on();
+                let report = thread.slot.go_on();
                 thread.say(&task, &report);
             }
         }
@@ -250,6 +250,6 @@ fn a_worker_refuses_what_it_cannot_do_as_the_page_would() {
     let long = Question { long: Some(Long::new(Tick(1))), ..question(Leaderless::new(3, 1, 1), Property::NoStaleRead) };
     let order = message::order(&SearchTask::from(long));
     for question in [order.as_str(), "begin \u{1}", "begin ", "", GO_ON] {
-        assert_eq!(Report::from_text(&Desk::default().ask(question)), Report::Refused, "{question:?}");
+        assert_eq!(Report::from_text(&JobSlot::default().ask(question)), Report::Refused, "{question:?}");
     }
 }

@@ -1,6 +1,7 @@
 // The service worker: the whole site without a network, one build of it, and the next one when asked for.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
 import { ROUTES, expect, test as base } from "../support/faultline.js";
 import { copyOfSite, openHost, rebuild, remove } from "../support/builds.js";
 
@@ -28,6 +29,7 @@ test.beforeEach(async ({ page, complaints }) => {
   });
 });
 
+const TAKE_OVER_MS = 3_000;
 const LAB = "labs/quorum/?r=1&do=0+write+c0+x%3D1%3B3+read+c1+x";
 
 /** What comes after a story waits for the second visit. */
@@ -43,6 +45,29 @@ async function visitTwice(page, address) {
   await visit(page, address);
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => {}));
   await visit(page, address);
+}
+
+/**
+ * Waits for what a new worker brings about. It takes over when the old one is stopped. If a request wakes that just then,
+ * a browser stops it half a minute later, but not while a test watches it: so this does.
+ */
+async function takenOver(page, outcome) {
+  const isWaiting = () => page.evaluate(async () => Boolean((await navigator.serviceWorker.getRegistration())?.waiting));
+  let wasWaiting = false;
+  while (await Promise.race([outcome.then(() => false), pause(TAKE_OVER_MS, true)])) {
+    const waits = await isWaiting().catch(() => false); // the page may be loading anew
+    if (waits && wasWaiting) {
+      const browser = await page.context().newCDPSession(page);
+      await browser.send("ServiceWorker.enable");
+      await browser.send("ServiceWorker.stopAllWorkers");
+    }
+    wasWaiting = waits && !wasWaiting;
+  }
+}
+
+/** Takes the new version that a page offers. */
+function useIt(page) {
+  return takenOver(page, Promise.all([page.waitForEvent("load"), page.getByRole("button", { name: "Use it" }).click()]));
 }
 
 /** Asks for a new worker and waits for what becomes of it: "installed" or "redundant". */
@@ -151,7 +176,7 @@ test("a new version is used whole, when the visitor asks for it, and the old one
   const note = page.getByRole("status").filter({ hasText: "A new version of Faultline is ready." });
   await expect(note).toBeVisible();
   expect(await stores(page)).toHaveLength(2);
-  await Promise.all([page.waitForEvent("load"), note.getByRole("button", { name: "Use it" }).click()]);
+  await useIt(page);
   expect(await build(page)).toBe("second");
   await expect(note).toHaveCount(0);
   await expect.poll(() => stores(page)).toHaveLength(1);
@@ -204,7 +229,7 @@ test("another tab goes on with the build that it runs, and says that there is an
   rebuild(host.folder, "topics/cap/index.html", marked("second"));
   expect(await update(page)).toBe("installed");
   await visit(other, `${host.address}glossary/`);
-  await Promise.all([other.waitForEvent("load"), other.getByRole("button", { name: "Use it" }).click()]);
+  await useIt(other);
   expect(await build(other)).toBe("second");
 
   await expect(page.getByText("Faultline was updated in another tab.")).toBeVisible();
@@ -308,7 +333,7 @@ test("a page that lacks a part which the host has replaced takes the new version
   await visitTwice(page, host.address);
   writeFileSync(worker, release);
   await visit(page, `${host.address}labs/raft/`);
-  await expect(page.getByRole("region", { name: "Story" })).toBeVisible({ timeout: 30_000 });
+  await takenOver(page, expect(page.getByRole("region", { name: "Story" })).toBeVisible({ timeout: 40_000 }));
   await expect(page.locator("[data-missing]")).toHaveCount(0);
 });
 
@@ -316,9 +341,15 @@ test("a worker without a list takes its stores along and goes", async ({ page, h
   await visitTwice(page, host.address);
   const worker = join(host.folder, "sw.js");
   writeFileSync(worker, readFileSync(worker, "utf8").replace(/^.*\n/, "const SITE = null;\n"));
-  await page.evaluate(() => navigator.serviceWorker.ready.then((registration) => registration.update()).then(() => {}));
+  await page.evaluate(async () => {
+    const registration = await navigator.serviceWorker.ready;
+    // A page that goes on asking for files meanwhile.
+    const asking = setInterval(() => fetch("embed.js"), 70);
+    setTimeout(() => clearInterval(asking), 3_000);
+    await registration.update();
+  });
   const isThere = () => page.evaluate(() => navigator.serviceWorker.getRegistration().then(Boolean));
-  await expect.poll(isThere, { timeout: 20_000 }).toBe(false);
+  await takenOver(page, expect.poll(isThere, { timeout: 40_000 }).toBe(false));
   expect(await stores(page)).toEqual([]);
 });
 

@@ -120,8 +120,9 @@ test("a lost reply costs no statement", async ({ page, complaints }) => {
   await answer(page, cards.slice(1), true);
   await expect(page.getByText(/· passed$/)).toBeVisible();
   await expect.poll(() => store.verbs(), { timeout: 15_000 }).toContain("passed");
+  // They are sent one by one now, and the last answer comes after what it completes.
+  await expect.poll(() => store.verbs().filter((verb) => verb === "answered")).toHaveLength(cards.length);
   expect(store.verbs()).toContain("completed");
-  expect(store.verbs().filter((verb) => verb === "answered")).toHaveLength(cards.length);
   await leave(page);
 });
 

@@ -46,7 +46,7 @@ pub fn pace(handle: &ProgressHandle, schedule: Option<&Schedule>, topics: &[&'st
                     pace.retention_percent = to as u8;
                 }) }
                 { choose("New cards a day", &NEW_A_DAY, present.new_a_day, "", |pace, to| pace.new_a_day = to) }
-                { schedule.map(|schedule| exam_field(handle, schedule.today)) }
+                { schedule.map(|schedule| html! { <ExamField handle={handle.clone()} today={schedule.today} /> }) }
             </div>
             { schedule.and_then(exam_plan).map(hint) }
             { aim(handle, topics) }
@@ -76,25 +76,36 @@ fn aim(handle: &ProgressHandle, known: &[&'static Topic]) -> Html {
     }
 }
 
+#[derive(Properties, PartialEq)]
+struct ExamFieldProps {
+    handle: ProgressHandle,
+    today: Day,
+}
+
 /// The day of an exam, if there is one to come.
-fn exam_field(handle: &ProgressHandle, today: Day) -> Html {
-    let exam = handle.progress.pace.exam.filter(|exam| *exam > today);
+#[component]
+fn ExamField(ExamFieldProps { handle, today }: &ExamFieldProps) -> Html {
+    // What is no such day yet. Each rendering writes the field, and would take it away.
+    let draft = use_state(|| None);
+    let exam = handle.progress.pace.exam.filter(|exam| exam > today);
+    let value = (*draft).clone().or_else(|| exam.map(|exam| exam.to_string()));
     let handle = handle.clone();
     let onchange = Callback::from(move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
-        let value = field.value();
         // The browser knows what is half typed, and what lies before `min`.
-        if field.check_validity() {
+        let (value, is_valid) = (field.value(), field.check_validity());
+        if is_valid {
             set_pace(&handle, |pace| pace.exam = Day::parse(&value));
         } else if !value.is_empty() && !value.starts_with('0') {
             // It says so itself, but not while a year is being typed, which begins as 0002.
             field.report_validity();
         }
+        draft.set((!is_valid).then_some(value));
     });
     html! {
         <label class="field">
             <span>{ "Day of your exam" }</span>
-            <input type="date" min={today.plus(1).to_string()} value={exam.map(|exam| exam.to_string())} {onchange} />
+            <input type="date" min={today.plus(1).to_string()} {value} {onchange} />
         </label>
     }
 }

@@ -50,30 +50,21 @@ impl PartialEq for TextFieldProps {
 /// The field.
 #[component]
 pub fn TextField(props: &TextFieldProps) -> Html {
-    let draft = use_state(|| props.value.to_string());
+    let (draft, update) = (use_mut_ref(|| props.value.to_string()), use_force_update());
     // In a prerendered page nobody listens yet: what is typed there would be lost.
-    let is_listening = use_state(|| false);
-    {
-        let is_listening = is_listening.setter();
-        use_effect_with((), move |()| is_listening.set(true));
-    }
-    let readonly = !*is_listening;
+    let readonly = !cfg!(target_arch = "wasm32");
     let is_typing = use_mut_ref(|| false);
     // What the field gave and has not got back yet: whoever types fast is a few letters further by then.
     let given = use_mut_ref(|| None::<String>);
-    {
-        let (draft, read, given) = (draft.clone(), props.read.clone(), given.clone());
-        use_effect_with(props.value.clone(), move |value| {
-            let mut given = given.borrow_mut();
-            if given.is_some() {
-                given.take_if(|given| given == value.as_str());
-                return;
-            }
-            // What is being typed may be spaced otherwise than the canonical form and mean the same.
-            if read(&draft).ok().as_deref() != Some(value.as_str()) {
-                draft.set(value.to_string());
-            }
-        });
+    // Within the rendering: an effect may come after the next key, and take it away.
+    let known = use_mut_ref(|| props.value.clone());
+    if known.replace(props.value.clone()) != props.value {
+        let (value, mut given) = (props.value.as_str(), given.borrow_mut());
+        // What is being typed may be spaced otherwise than the canonical form and mean the same.
+        if given.is_none() && (props.read)(&draft.borrow()).ok().as_deref() != Some(value) {
+            draft.replace(value.to_owned());
+        }
+        given.take_if(|given| given == value);
     }
     let give = {
         let (read, value, on_give) = (props.read.clone(), props.value.clone(), props.on_give.clone());
@@ -88,13 +79,14 @@ pub fn TextField(props: &TextFieldProps) -> Html {
         }
     };
     let oninput = {
-        let (draft, give, is_live) = (draft.setter(), give.clone(), props.is_live);
+        let (draft, give, is_live) = (draft.clone(), give.clone(), props.is_live);
         Callback::from(move |event: InputEvent| {
             let text = text_of(&event);
             if is_live {
                 give(&text);
             }
-            draft.set(text);
+            draft.replace(text);
+            update.force_update();
         })
     };
     let onchange = Callback::from(move |event: Event| {
@@ -102,10 +94,11 @@ pub fn TextField(props: &TextFieldProps) -> Html {
         is_typing.replace(false);
         given.replace(None);
     });
-    let fault = (props.read)(&draft).err();
+    let value = draft.borrow().clone();
+    let fault = (props.read)(&value).err();
     let (hint_id, fault_id) = (format!("{}-hint", props.id), format!("{}-fault", props.id));
     let described_by = if fault.is_some() { fault_id.clone() } else { hint_id.clone() };
-    let (id, value, is_invalid) = (props.id, (*draft).clone(), fault.is_some().to_string());
+    let (id, is_invalid) = (props.id, fault.is_some().to_string());
     let chars_max = props.chars_max.to_string();
     html! {
         <div class="field">

@@ -87,10 +87,9 @@ fn use_is_set(site: &Site) -> UseStateHandle<bool> {
 /// The seed of an exam whose link names none: another one for each visit, and after each exam.
 #[hook]
 fn use_drawn_seed(is_named: bool) -> Option<u64> {
-    let drawn = use_state(|| None);
-    let seed = (*drawn).filter(|_| !is_named);
-    use_effect_with(is_named, move |is_named| drawn.set(if *is_named { None } else { browser::new_seed() }));
-    seed
+    // A prerendered page is the same with each build.
+    let is_drawn = !is_named && cfg!(target_arch = "wasm32");
+    *use_memo(is_drawn, |is_drawn| is_drawn.then(browser::new_seed).flatten())
 }
 
 /// The answers are reviews as soon as they are handed in, and only then; the same ones change nothing.

@@ -16,7 +16,8 @@ use crate::pages::topic_boxes::{toggled, topic_boxes};
 use crate::route::Route;
 use crate::site::{Link, Site};
 use crate::ui::notice::{link_notes, notice};
-use crate::ui::panel::{message, nothing, once_running, select, status};
+use crate::ui::panel::{nothing, once_running, select, status};
+use crate::ui::text_field::{Given, Read, TextField, sentence};
 use crate::values::parse_seed;
 
 const N_QUESTIONS: [u8; 8] = [5, 10, 15, 20, 30, 40, 60, 100];
@@ -159,7 +160,6 @@ struct ExamFormProps {
 fn ExamForm(props: &ExamFormProps) -> Html {
     let start = &props.start;
     let message = use_state(String::new);
-    let refused = use_state(|| None);
     let on_toggle = {
         let start = start.clone();
         move |topic: &'static Topic, is_on: bool| {
@@ -173,7 +173,7 @@ fn ExamForm(props: &ExamFormProps) -> Html {
                 { topic_boxes(&start.known, &start.blueprint.topics, on_toggle) }
                 <div>
                     { start.numbers() }
-                    { seed_field(start, &refused) }
+                    { seed_field(start) }
                 </div>
             </div>
             { match n {
@@ -217,35 +217,23 @@ fn said_of(n: usize, blueprint: &Blueprint) -> String {
     }
 }
 
-/// `refused` is a text that is no seed: it stays until it is mended.
-fn seed_field(start: &Start, refused: &UseStateHandle<Option<String>>) -> Html {
+fn seed_field(start: &Start) -> Html {
     let (typed, drawn) = (start.clone(), start.clone());
-    let (on_typed, on_drawn) = (refused.setter(), refused.setter());
-    let onchange = Callback::from(move |event: Event| {
-        let field: HtmlInputElement = event.target_unchecked_into();
-        let seed = parse_seed(&field.value());
-        on_typed.set(seed.is_err().then(|| field.value()));
-        if let Ok(seed) = seed {
+    let read: Read = Rc::new(|text| parse_seed(text).map(|seed| seed.to_string()).map_err(sentence));
+    let on_give = Callback::from(move |Given { text, .. }| {
+        if let Ok(seed) = parse_seed(&text) {
             typed.write(|blueprint| blueprint.seed = seed);
         }
     });
     let on_draw = Callback::from(move |_: MouseEvent| {
         if let Some(seed) = browser::new_seed() {
-            on_drawn.set(None);
             drawn.write(|blueprint| blueprint.seed = seed);
         }
     });
-    let value = (**refused).clone().unwrap_or_else(|| start.blueprint.seed.to_string());
-    let fault = parse_seed(&value).err();
     html! {
         <div class="seed">
-            <label class="field">
-                <span>{ "Seed" }</span>
-                <input type="text" inputmode="numeric" autocomplete="off" maxlength="16" {value} {onchange}
-                    aria-invalid={fault.is_some().to_string()} />
-            </label>
+            <TextField id="seed" label="Seed" value={start.blueprint.seed.to_string()} {read} {on_give} chars_max=16 />
             <button type="button" onclick={on_draw}>{ "Other questions" }</button>
-            <p class="message" role="status">{ message(&fault.unwrap_or_default()) }</p>
         </div>
     }
 }

@@ -45,12 +45,7 @@ pub struct EditorProps {
 #[component]
 pub fn Editor(EditorProps { program, fault, on_input }: &EditorProps) -> Html {
     // In a prerendered page nobody listens yet: what is typed there would be lost.
-    let is_listening = use_state(|| false);
-    {
-        let is_listening = is_listening.setter();
-        use_effect_with((), move |()| is_listening.set(true));
-    }
-    let readonly = !*is_listening;
+    let readonly = !cfg!(target_arch = "wasm32");
     // Whether Tab indents.
     let is_writing = use_memo((), |()| Cell::new(false));
     // The line of the caret, from 1.

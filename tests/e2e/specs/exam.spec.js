@@ -225,8 +225,10 @@ test("settings make the link, and the link the settings", async ({ page }) => {
   await open(page, "exam/?n=5&minutes=7&colour=red");
   await expect(page.getByText("colour: this page has no such setting")).toBeVisible();
   await expect(page.getByRole("combobox", { name: "Time" })).toHaveValue("7");
-  await page.getByRole("combobox", { name: "Questions" }).selectOption("10");
   await page.getByRole("textbox", { name: "Seed" }).fill("many");
+  // The page is drawn anew while the text is being typed.
+  await page.getByRole("combobox", { name: "Questions" }).selectOption("10");
+  await expect(page).toHaveURL(/n=10/);
   await page.getByRole("textbox", { name: "Seed" }).press("Enter");
   await expect(page.getByText("expected a whole number such as 7, not many")).toBeVisible();
   await expect(page.getByRole("textbox", { name: "Seed" })).toHaveValue("many");

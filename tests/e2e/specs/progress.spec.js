@@ -152,3 +152,14 @@ test("answers given in another tab are merged at once, and forgotten in both", a
   await other.getByRole("link", { name: "Progress", exact: true }).click();
   await expect(answered(other)).toHaveText("0");
 });
+
+test("a day that is no exam's yet stays in its field while the page is drawn anew", async ({ page }) => {
+  await open(page, "progress/");
+  const day = page.getByLabel("Day of your exam");
+  await day.fill("2099-03-04");
+  await expect(page.getByText(/^Your exam is in/)).toBeVisible();
+  await day.fill("0202-03-04");
+  await page.getByLabel("New cards a day").selectOption("5");
+  await expect.poll(() => page.evaluate(() => localStorage.getItem("faultline.progress"))).toContain("new=5");
+  await expect(day).toHaveValue("0202-03-04");
+});

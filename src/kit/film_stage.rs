@@ -78,7 +78,7 @@ pub fn use_stage<C: Config>(session: &Session<C>, film: &Rc<Film>, plan: &'stati
     };
     let playhead = use_playhead(std::slice::from_ref(film), (plan.at.get)(&session.config), &on_rest);
     let (story, frame) = (use_story(session), use_frame(C::LAB).playing(playhead.on_run()));
-    use_played(&story, session, &playhead);
+    let playhead = use_played(&story, session, playhead);
     let link = {
         let (mut config, film) = (session.config.clone(), film.clone());
         (plan.at.set)(&mut config, playhead.at);

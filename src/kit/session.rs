@@ -4,7 +4,7 @@
 //! in the history: typing does not flood it. Following a link (a preset, Back) replaces the configuration, and can be
 //! undone like an edit.
 
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
@@ -192,6 +192,8 @@ pub struct Session<C: Config> {
     /// What of the lab is shown to a lecture hall, if one looks on.
     pub shown: Option<Rc<str>>,
     history: UseReducerDispatcher<History<C>>,
+    /// The settings as a query, once somebody has asked for a stamp: several parts of a page do.
+    settings: Rc<OnceCell<String>>,
 }
 
 impl<C: Config> Clone for Session<C> {
@@ -203,6 +205,7 @@ impl<C: Config> Clone for Session<C> {
             marked: self.marked.clone(),
             shown: self.shown.clone(),
             history: self.history.clone(),
+            settings: self.settings.clone(),
             ..*self
         }
     }
@@ -223,9 +226,12 @@ impl<C: Config> Session<C> {
 
     /// Names all that the controls of the settings show, wherever a playhead stands.
     pub fn stamp(&self) -> String {
-        let mut config = from_start(self.config.clone());
-        config.forget_trace();
-        format!("{} {} {} {}", config.to_query(), self.can_undo, self.can_redo, self.marked.get().join(" "))
+        let settings = self.settings.get_or_init(|| {
+            let mut config = from_start(self.config.clone());
+            config.forget_trace();
+            config.to_query()
+        });
+        format!("{settings} {} {} {}", self.can_undo, self.can_redo, self.marked.get().join(" "))
     }
 
     /// Replaces the configuration; can be undone.
@@ -304,6 +310,7 @@ pub fn use_session<C: Config>() -> Session<C> {
         marked,
         shown,
         history: history.dispatcher(),
+        settings: Rc::default(),
     }
 }
 

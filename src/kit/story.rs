@@ -46,6 +46,8 @@ const WORD_MS: u64 = 300;
 pub struct Story<C: Config> {
     steps: Rc<Vec<(C, &'static Step)>>,
     place: UseStateHandle<Place>,
+    /// The step that the page shows, unless its reader has left the story.
+    at: Option<usize>,
     /// How a lecture hall has voted.
     votes: UseStateHandle<Votes>,
     site: Site,
@@ -73,6 +75,7 @@ impl<C: Config> Clone for Story<C> {
         Story {
             steps: self.steps.clone(),
             place: self.place.clone(),
+            at: self.at,
             votes: self.votes.clone(),
             site: self.site.clone(),
         }
@@ -106,9 +109,10 @@ pub fn use_story<C: Config>(session: &Session<C>) -> Story<C> {
     });
     let votes = use_state(Votes::default);
     use_asked(session, asked.map(|preset| preset.id), &steps, &place, &votes);
-    let story = Story { steps, place, votes, site };
+    let at = shown(&steps, place.reached, &session.config);
+    let story = Story { steps, place, at, votes, site };
     // The fields of this rendering come after it.
-    session.marked.set(story.marked(&session.config));
+    session.marked.set(story.marked());
     story
 }
 
@@ -136,22 +140,34 @@ fn use_asked<C: Config>(
     });
 }
 
-/// Plays the run of each step as it is opened or reached by a setting, and on to its end what leaves the story.
+/// Plays the run of each step as it is opened or reached by a setting, and on to its end what leaves the story. Gives
+/// the playhead as it stands then: were it moved after the rendering, the end of the run and its answer would be drawn
+/// first, and seen on a slow device.
 #[hook]
-pub fn use_played<C: Config>(story: &Story<C>, session: &Session<C>, playhead: &Playhead) {
-    let at = story.current(&session.config);
-    let value = at.map(|at| value_of(&session.config, story.steps[at].1.control));
-    let (steps, playhead, is_by_hand) = (story.steps.clone(), playhead.clone(), session.is_by_hand);
-    let was_told = use_mut_ref(|| false);
-    use_effect_with((at, value, story.place.n_opened), move |(at, ..)| {
-        let was_told = was_told.replace(at.is_some());
-        match at.map(|at| steps[at].1) {
-            Some(step) if step.is_question() => {}
-            Some(step) => playhead.play_part(part_of(step)),
-            None if was_told && is_by_hand => playhead.play_part(Part { from: None, until: None, lasts_ms: None }),
-            None => {}
+pub fn use_played<C: Config>(story: &Story<C>, session: &Session<C>, playhead: Playhead) -> Playhead {
+    let step = story.at.map(|at| story.steps[at].1);
+    let value = step.map(|step| value_of(&session.config, step.control));
+    let opening = Opening { at: story.at, value, n_opened: story.place.n_opened };
+    let last = use_mut_ref(Opening::default);
+    let before = last.replace(opening);
+    match step {
+        _ if before == *last.borrow() => playhead,
+        Some(step) if step.is_question() => playhead,
+        Some(step) => playhead.playing(part_of(step)),
+        None if before.at.is_some() && session.is_by_hand => {
+            playhead.playing(Part { from: None, until: None, lasts_ms: None })
         }
-    });
+        None => playhead,
+    }
+}
+
+/// What has a step played anew when it changes.
+#[derive(Default, PartialEq)]
+struct Opening {
+    at: Option<usize>,
+    /// Of the setting that the step is about.
+    value: Option<String>,
+    n_opened: u32,
 }
 
 /// What a step plays. It lasts as long as its sentence takes to read.
@@ -187,20 +203,15 @@ fn value_of<C: Config>(config: &C, keys: &str) -> String {
 }
 
 impl<C: Config> Story<C> {
-    /// The step that the page shows, unless its reader has left the story.
-    fn current(&self, config: &C) -> Option<usize> {
-        shown(&self.steps, self.place.reached, config)
-    }
-
     /// The settings that the present step has moved, and that the next one will.
-    fn marked(&self, config: &C) -> [&'static str; 2] {
+    fn marked(&self) -> [&'static str; 2] {
         let control = |at: usize| self.steps.get(at).map_or("", |(_, step)| step.control);
-        self.current(config).map_or_else(Default::default, |at| [control(at), control(at + 1)])
+        self.at.map_or_else(Default::default, |at| [control(at), control(at + 1)])
     }
 
     /// Whether the page shows one of its steps.
-    pub fn is_told(&self, config: &C) -> bool {
-        self.current(config).is_some()
+    pub fn is_told(&self) -> bool {
+        self.at.is_some()
     }
 
     /// The step with its sentence and its buttons. `playhead` moves the lab's picture, if anything does; `on_end` hears
@@ -219,10 +230,10 @@ impl<C: Config> Story<C> {
         let telling = Told {
             steps: self.steps.iter().map(|(_, step)| *step).collect(),
             place: *self.place,
-            at: self.current(&session.config),
-            has_marks: self.marked(&session.config).iter().any(|keys| !keys.is_empty()),
+            at: self.at,
+            has_marks: self.marked().iter().any(|keys| !keys.is_empty()),
             on_go,
-            on_present: self.on_present(session),
+            on_present: self.on_present(),
         };
         telling.view(playhead, on_end)
     }
@@ -233,8 +244,8 @@ impl<C: Config> Story<C> {
     }
 
     /// Shows the hall what the page shows: the step, or the reader's own run.
-    fn on_present(&self, session: &Session<C>) -> Callback<MouseEvent> {
-        let (site, at) = (self.site.clone(), self.current(&session.config));
+    fn on_present(&self) -> Callback<MouseEvent> {
+        let (site, at) = (self.site.clone(), self.at);
         Callback::from(move |_: MouseEvent| {
             browser::fill_screen(true);
             present::show(&site, Some(&at.map_or_else(|| present::ON.to_owned(), |at| (at + 1).to_string())));
@@ -246,7 +257,7 @@ impl<C: Config> Story<C> {
         let is_asked = session.shown.as_deref().is_some_and(is_asked);
         let is_step = hall::nth_step(session.shown.as_ref()).is_some() || session.shown.as_deref() == Some(present::ON);
         // A challenge, or a question of the lecturer's own, is no step, whatever run it is about.
-        let at = self.current(&session.config).filter(|_| is_asked || is_step);
+        let at = self.at.filter(|_| is_asked || is_step);
         let on_go = {
             let (session, story) = (session.clone(), self.clone());
             Callback::from(move |to: usize| {
@@ -263,7 +274,7 @@ impl<C: Config> Story<C> {
             lab: C::LAB,
             steps: self.steps.iter().map(|(_, step)| *step).collect(),
             at,
-            has_marks: !self.marked(&session.config)[0].is_empty(),
+            has_marks: !self.marked()[0].is_empty(),
             votes: self.votes.clone(),
             site: self.site.clone(),
             playhead: playhead.cloned(),

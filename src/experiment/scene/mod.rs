@@ -75,7 +75,7 @@ pub fn use_scene<C: Scripted>(session: &Session<C>, systems: Rc<Vec<System>>) ->
     let playhead = use_playhead(&films, session.config.shown_at(end(&films)), &on_rest);
     let frame = use_frame(C::LAB).playing(playhead.on_run());
     let story = use_story(session);
-    use_played(&story, session, &playhead);
+    let playhead = use_played(&story, session, playhead);
     Scene { session: session.clone(), systems, playhead, frame, selection, story, has_routine }
 }
 
@@ -123,7 +123,7 @@ impl<C: Scripted> Scene<C> {
 
     /// Whether the page shows a step of its story.
     pub fn is_told(&self) -> bool {
-        self.story.is_told(self.config())
+        self.story.is_told()
     }
 
     /// The page. A lab puts its pictures on the stage, and gets what moves them, and the story. What it has

@@ -82,7 +82,7 @@ pub fn AvailabilityLab() -> Html {
     let bench = Bench { session: session.clone(), selection: selected.clone(), direction, on_select, on_edit };
     let on_end = frame.opening(CHALLENGES_DRAWER);
     // The story goes on by its buttons. Whoever presses a part draws a system of her own.
-    let is_own = is_chosen || spot.is_some() || !story.is_told(&config);
+    let is_own = is_chosen || spot.is_some() || !story.is_told();
     let on_add = is_own.then(|| {
         let spot = spot.setter();
         Callback::from(move |at: Spot| {

@@ -58,7 +58,7 @@ pub fn CacheLab() -> Html {
     };
     let playhead = use_playhead(&*films, config.at, &on_rest);
     let story = use_story(&session);
-    use_played(&story, &session, &playhead);
+    let playhead = use_played(&story, &session, playhead);
     let is_quicker = !work.is_settled && quick.is_settled && is_counted;
     let output = if is_quicker { quick.output } else { work.output.clone() };
     let first = use_first_picture();

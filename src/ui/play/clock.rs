@@ -118,7 +118,7 @@ impl Clock {
     }
 
     /// Plays a part of the run; where motion is unwelcome it only shows how it ends.
-    fn begin_part(self: &Rc<Self>, Part { from, until, lasts_ms }: Part) {
+    pub fn begin_part(self: &Rc<Self>, Part { from, until, lasts_ms }: Part) {
         self.pause();
         let (at, end) = (self.at.get(), self.end());
         let ends = until.unwrap_or(end).min(end);
@@ -131,6 +131,7 @@ impl Clock {
             self.part.set(Some((until.unwrap_or(Tick(u64::MAX)), pace.max(1))));
             self.play();
         }
+        self.drawn_at.set(self.at.get());
     }
 
     /// See [`super::Playhead::play_part`].

@@ -146,6 +146,14 @@ impl Playhead {
         self.clock.play_part(part);
     }
 
+    /// Plays a part of the run from this rendering on, before anything of it is drawn.
+    pub fn playing(self, part: Part) -> Playhead {
+        if IS_LIVE {
+            self.clock.begin_part(part);
+        }
+        Playhead::of(&self.clock)
+    }
+
     /// Chooses how many microseconds of the run pass in a second.
     pub fn set_speed(&self, speed: u64) {
         self.clock.speed.set(Some(speed));

@@ -34,8 +34,8 @@ impl Room {
     }
 }
 
-/// How much room the page has; found out after the first rendering, which may have been native. Where a lab has to fit
-/// into the window, half of that is for its picture, whose words are to be read from afar.
+/// How much room the page has; a prerendered one is wide. Where a lab has to fit into the window, half of that is for
+/// its picture, whose words are to be read from afar.
 #[hook]
 pub fn use_room() -> Room {
     use_measured(|| browser::has_root_attribute("data-fit"))
@@ -49,14 +49,16 @@ pub fn use_whole_room() -> Room {
 
 #[hook]
 fn use_measured(is_half: fn() -> bool) -> Room {
-    let room = use_state_eq(Room::default);
+    let measured = move || match is_half() {
+        true => Room { is_narrow: true, is_low: false },
+        false => Room { is_narrow: browser::is_narrow(), is_low: browser::is_low() },
+    };
+    let room = use_state_eq(|| if cfg!(target_arch = "wasm32") { measured() } else { Room::default() });
     {
         let room = room.setter();
         use_effect_with((), move |()| {
-            let measure = move || match is_half() {
-                true => room.set(Room { is_narrow: true, is_low: false }),
-                false => room.set(Room { is_narrow: browser::is_narrow(), is_low: browser::is_low() }),
-            };
+            let measure = move || room.set(measured());
+            // A hall may have begun with this rendering.
             measure();
             let listener =
                 web_sys::window().map(|window| gloo::events::EventListener::new(&window, "resize", move |_| measure()));

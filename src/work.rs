@@ -6,7 +6,7 @@
 //! Settings that change begin anew; what was begun for others is dropped. After work that took several slices, the page
 //! paints before the first one: a slider would wait for it in vain.
 //!
-//! A job can also be offered to [`workers`]. The slices go on until a worker has begun it, and again if workers fail.
+//! A job can also be offered to [`workers`]. The slices go on until workers have caught up, and again if they fail.
 //! So no page depends on them, and the answer is the same either way. First loads have this module, and it only asks
 //! how far the workers are. All other code for them is in the parts that make an [`Offer`].
 //!
@@ -292,12 +292,13 @@ impl Runner {
         self.job.is_some()
     }
 
-    /// Does one more slice, unless workers are at it; whether the page should hear of it.
+    /// Does one more slice, unless workers are further; whether the page should hear of it.
     fn turn(&mut self, clock_ms: &dyn Fn() -> f64) -> bool {
         self.away_permille = None;
+        let own_permille = self.job.as_ref().map_or(0, |job| job.done_permille());
         match self.away.as_mut().map_or(Seen::Nothing, |away| away.look(clock_ms() - self.begun_ms)) {
-            Seen::Nothing => self.slice(SLICE_MS, clock_ms),
-            Seen::Underway(done_permille) => self.away_permille = Some(done_permille),
+            Seen::Underway(done_permille) if done_permille >= own_permille => self.away_permille = Some(done_permille),
+            Seen::Nothing | Seen::Underway(_) => self.slice(SLICE_MS, clock_ms),
             Seen::Done(output) => self.settle(output),
         }
         let now = clock_ms();
@@ -465,10 +466,10 @@ mod tests {
     }
 
     #[test]
-    fn the_page_works_until_workers_have_begun_and_again_once_they_fail() {
+    fn the_page_works_until_workers_have_caught_up_and_again_once_they_fail() {
         let (mut runner, clock) = (Runner::default(), clock(1.0));
         runner.take(key(1), count(1_000_000), &clock);
-        let seen = vec![Seen::Nothing, Seen::Underway(500), Seen::Nothing, Seen::Done(Rc::new(7_u32))];
+        let seen = vec![Seen::Underway(39), Seen::Underway(500), Seen::Nothing, Seen::Done(Rc::new(7_u32))];
         runner.away = Some(Box::new(seen.into_iter()));
         let turns = [(); 4].map(|()| {
             runner.turn(&clock);

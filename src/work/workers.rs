@@ -3,8 +3,8 @@
 //! Their program is fetched only when a job has outlasted its first slices. A worker begins the job anew, since what
 //! the page has done by then is little, and is not in a form that can be sent.
 //!
-//! Nobody is told when workers cannot be had: in the site in one file, in a course package, without a network, or where
-//! the host forbids them. The slices just go on.
+//! Nobody is told when workers cannot be had: in the site in one file, in a course package, without a network, where
+//! the host forbids them, or where the reader saves data. The slices just go on.
 
 use std::any::Any;
 use std::cell::{Cell, RefCell};
@@ -17,6 +17,7 @@ use wasm_bindgen::JsValue;
 
 use super::thread::{self, Thread};
 use super::{Away, LOOK_MS, Offer, Seen};
+use crate::browser;
 
 /// Where the workers' script is, from the folder of the program.
 const SCRIPT: &str = "jobs/jobs.js";
@@ -123,7 +124,7 @@ impl Line for Beside {
 
 /// Starts a worker, and gives it the program if another one has fetched that.
 fn start(number: u32) -> Option<Beside> {
-    let folder = thread::folder().filter(|folder| !folder.is_empty())?;
+    let folder = thread::folder().filter(|folder| !folder.is_empty() && !browser::saves_data())?;
     let thread = Thread::start(&(folder + SCRIPT), Rc::new(move |posted| hear(number, posted)))?;
     thread.post(&PROGRAM.with_borrow(Clone::clone).unwrap_or(JsValue::NULL)).then_some(Beside(thread))
 }

@@ -1,6 +1,8 @@
 // Long jobs go to workers, stop at once, and give the same answers where there are no workers.
 import { expect, open, test } from "../support/faultline.js";
 
+test.use({ savesData: false });
+
 const LONG = { timeout: 50_000 };
 const QUORUM = "labs/quorum/?do=0+write+c0+r0+x%3D1";
 
@@ -96,9 +98,25 @@ for (const [lab, keys, nTasks] of [
     await open(page, `labs/${lab}/?seed=1`);
     await expect(page.getByRole("button", { name: "Challenges", exact: true })).toBeVisible();
     expect((await seen(page)).nWorkers, "the first run needs no worker").toBe(0);
+    // The page works, too, until workers have caught up. Here it is slow, so that they do.
+    await page.evaluate(() => {
+      const later = setTimeout;
+      globalThis.setTimeout = (act, ms) => later(act, ms || 200);
+    });
     await page.getByRole("slider", { name: /^(Number of keys|Keys)/ }).press("End");
     await expect(page).toHaveURL(new RegExp(keys));
     await expect.poll(async () => (await seen(page)).nResults, LONG).toBe(nTasks);
     await expect(page.getByRole("progressbar")).toHaveCount(0);
   });
 }
+
+test.describe("whoever saves data", () => {
+  test.use({ savesData: true });
+
+  test("has the thousand runs without the workers' program", async ({ page }) => {
+    await watch(page, 2);
+    await open(page, "labs/raft/?vote=off");
+    await expect(page.getByRole("region", { name: "A thousand runs" })).toContainText("Confirmed writes were lost", LONG);
+    expect((await seen(page)).nWorkers).toBe(0);
+  });
+});

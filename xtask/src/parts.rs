@@ -243,17 +243,23 @@ fn compress(path: &Path) -> Result<()> {
         .with_context(|| format!("cannot compress {}", path.display()))
 }
 
+/// Names each file once: most parts share most of theirs, and every page reads the script.
 fn our_script(template: &str, files: &BTreeMap<&str, Vec<String>>) -> Result<String> {
-    const PLACE: &str = "const FILES = {};";
+    const PLACE: &str = "const FILES = [];";
     ensure!(template.contains(PLACE), "xtask/tools/parts.js has no `{PLACE}`");
-    let mut list = String::new();
+    let mut all: Vec<&String> = Vec::new();
     let mut exports = String::new();
     for (name, files) in files {
-        let files: Vec<String> = files.iter().map(|file| format!("\"./{file}\"")).collect();
-        write!(list, "{name}: [{}], ", files.join(", "))?;
-        writeln!(exports, "export const __wasm_split_load_{name} = part(\"{name}\");")?;
+        let place = |file| {
+            all.iter().position(|known| *known == file).unwrap_or_else(|| {
+                all.push(file);
+                all.len() - 1
+            })
+        };
+        let places: Vec<usize> = files.iter().map(place).collect();
+        writeln!(exports, "export const __wasm_split_load_{name} = part({places:?});")?;
     }
-    Ok(template.replace(PLACE, &format!("const FILES = {{ {list}}};")) + &exports)
+    Ok(template.replace(PLACE, &format!("const FILES = {all:?};")) + &exports)
 }
 
 #[cfg(test)]
@@ -307,9 +313,9 @@ mod tests {
     #[test]
     fn the_script_exports_each_part_by_the_name_that_the_program_imports() {
         let template = fs::read_to_string(crate::root().join("xtask/tools/parts.js")).expect("the script");
-        let files = BTreeMap::from([("cap", vec!["shared_0.bin".to_string(), "cap.bin".to_string()])]);
-        let script = our_script(&template, &files).expect("it has the place");
-        assert!(script.contains(r#"const FILES = { cap: ["./shared_0.bin", "./cap.bin"], };"#), "{script}");
-        assert!(script.ends_with("export const __wasm_split_load_cap = part(\"cap\");\n"), "{script}");
+        let own = |name: &'static str| (name, vec!["shared_0.bin".to_string(), format!("{name}.bin")]);
+        let script = our_script(&template, &BTreeMap::from([own("cap"), own("raft")])).expect("it has the place");
+        assert!(script.contains(r#"const FILES = ["shared_0.bin", "cap.bin", "raft.bin"];"#), "{script}");
+        assert!(script.ends_with("export const __wasm_split_load_raft = part([0, 2]);\n"), "{script}");
     }
 }

@@ -1,12 +1,12 @@
-// Fetches the parts of the program. The build writes which files each part consists of in the place of FILES, and one
-// export for each part, by the name that the program imports.
+// Fetches the parts of the program. The build writes all files into FILES, and one export for each part, by the name
+// that the program imports, with the places of its files in that list.
 //
 // A file is a compressed module: most hosts compress only files whose type they know. The modules share the memory and
 // the tables of the main module and need nothing of each other, so their order does not matter.
 
 import { initSync } from "./faultline.js";
 
-const FILES = {};
+const FILES = [];
 
 /** Does something once for each file, and again only if it failed. */
 function once(work) {
@@ -36,12 +36,12 @@ const load = once(async (file) => {
 // A page names the files that the program will ask for first. They need not wait for the main module.
 for (const { href } of document.querySelectorAll("link[rel=preload]")) {
   const file = href.slice(href.lastIndexOf("/") + 1);
-  if (file.endsWith(".bin") && href.includes("/program-")) compile(`./${file}`);
+  if (file.endsWith(".bin") && href.includes("/program-")) compile(file);
 }
 
 /** The program asks for a part and is called back when it is there, or has failed. */
-const part = (name) => async (callback, data) => {
-  const outcome = await Promise.all(FILES[name].map(load)).then(
+const part = (places) => async (callback, data) => {
+  const outcome = await Promise.all(places.map((at) => load(FILES[at]))).then(
     () => true,
     (error) => (console.error(error), false),
   );

@@ -49,7 +49,9 @@ function filesOf(part) {
   const assets = join(process.env.FAULTLINE_SERVER_ROOT, process.env.FAULTLINE_NESTED, "assets");
   const program = readdirSync(assets).find((name) => name.startsWith("program-"));
   const script = readFileSync(join(assets, program, "__wasm_split.js"), "utf8");
-  return script.match(new RegExp(`\\b${part}:\\[([^\\]]*)`))[1].match(/\w+\.bin/g);
+  const [, places] = new RegExp(`load_${part}=\\w+\\((.*?)\\)`).exec(script);
+  const files = script.match(/\w+\.bin/g);
+  return JSON.parse(places).map((at) => files[at]);
 }
 
 test.describe("whoever saves no data", () => {

@@ -89,7 +89,10 @@ pub fn compile(package: &str, source: &Path, dev: bool, more: &[&str]) -> Result
     let mut cargo = shell::cargo();
     cargo.current_dir(source).env("CARGO_TARGET_DIR", shell::target());
     cargo.args(["build", "--package", package, "--bins", "--target", "wasm32-unknown-unknown"]);
-    if !dev {
+    if dev {
+        // Debug information would be more than half of the file, and the bundler leaves it out.
+        cargo.env("CARGO_PROFILE_DEV_DEBUG", "false");
+    } else {
         cargo.arg("--release").env("CARGO_ENCODED_RUSTFLAGS", anonymous_paths());
     }
     shell::run(cargo.args(more), "compiling the program")?;

@@ -1,9 +1,11 @@
 // The built site in a nested folder of Python's plain web server: no rewrite rules, no special types, no compression.
 // `cargo xtask test e2e` prepares the folder and sets the FAULTLINE_ variables; `-- <arguments>` are passed on to here.
+import { fileURLToPath } from "node:url";
 import { defineConfig } from "@playwright/test";
 
 const { FAULTLINE_CHROME, FAULTLINE_NESTED, FAULTLINE_PORT, FAULTLINE_SERVER, FAULTLINE_SERVER_ROOT } = process.env;
 if (!FAULTLINE_SERVER_ROOT) throw new Error("run these tests by `cargo xtask test e2e`");
+const PLAIN_HOST = fileURLToPath(new URL("support/plain_host.py", import.meta.url));
 const site = `http://127.0.0.1:${FAULTLINE_PORT}/${FAULTLINE_NESTED ? `${FAULTLINE_NESTED}/` : ""}`;
 
 // Chromium as superuser (in containers) needs --no-sandbox; the others keep a quiet machine quiet.
@@ -39,11 +41,11 @@ export default defineConfig({
   ],
   webServer: {
     // `cargo xtask test install` has the installed program serve its own site.
-    command: FAULTLINE_SERVER ?? `python3 -m http.server ${FAULTLINE_PORT} --bind 127.0.0.1`,
+    command: FAULTLINE_SERVER ?? `python3 "${PLAIN_HOST}" ${FAULTLINE_PORT}`,
     cwd: FAULTLINE_SERVER_ROOT,
     url: site,
     reuseExistingServer: false,
     stdout: "ignore",
-    stderr: "ignore", // one line per request
+    stderr: "ignore", // a page that is left breaks off its requests
   },
 });

@@ -1,7 +1,9 @@
 // axe finds nothing to complain about in the states that clicks lead to, in both themes and both widths. The pages as they
 // open: pages.spec.js.
-import { expect, lab, labLink, open, openDrawer, openWhole, ROUTES, serveAtRoot, test } from "../support/faultline.js";
-import { expectNoViolations } from "../support/look.js";
+import { expect, lab, labLink, open, openDrawer, openWhole, ROUTES, serveAtRoot, STILL, test } from "../support/faultline.js";
+import { expectNoViolations, violations } from "../support/look.js";
+
+test.use(STILL);
 
 function check(name, path, act = async () => {}) {
   test(`axe is content with ${name}`, { tag: "@phone" }, async ({ page }) => {
@@ -14,9 +16,24 @@ function check(name, path, act = async () => {}) {
 for (const route of ROUTES.filter((route) => route.startsWith("labs/"))) {
   test(`axe is content with all that /${route} offers`, async ({ page }) => {
     await openWhole(page, route);
+    await expect(page.locator(".drawer").first()).toBeVisible();
+    await expect(page.getByRole("progressbar")).toHaveCount(0, { timeout: 30_000 });
     await expectNoViolations(page);
   });
 }
+
+test("axe finds what is put into a page to be found", async ({ page }) => {
+  await open(page, "search/");
+  await page.locator("footer p").evaluate((line) => {
+    const pale = Object.assign(document.createElement("p"), { textContent: "Hard to read" });
+    pale.style.color = "#ccc";
+    line.after(pale, document.createElement("button"));
+  });
+  const rules = async (options) => (await violations(page, options)).map((line) => line.split(":")[0]);
+  expect(await rules()).toEqual(expect.arrayContaining(["button-name", "color-contrast"]));
+  expect(await rules({ runOnly: ["color-contrast"] })).toEqual(["color-contrast"]);
+  expect(await rules({ within: "h1" })).toEqual([]);
+});
 
 test("axe is content with a page that is not there", async ({ page, baseURL, complaints }) => {
   complaints.allow(/404.*(such\/page|lost\.js)|(such\/page|lost\.js).*404/);

@@ -1,7 +1,7 @@
 // The lab on alarms: its story, months without trouble, and the rules for Prometheus.
 import { readFile } from "node:fs/promises";
 import { expect, open, openWhole, test } from "../support/faultline.js";
-import { axe, expectToFit } from "../support/look.js";
+import { expectToFit, violations } from "../support/look.js";
 
 const LAB = "labs/alarm/";
 
@@ -61,9 +61,10 @@ test("all rules are saved as a file for Prometheus, or only those of the run", a
 
 for (const query of ["", "?errors=0s%200.05%25&load=10"]) {
   test(`axe is content with ${query || "the story"}`, { tag: "@phone" }, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: "reduce" });
     await openWhole(page, `${LAB}${query}`);
-    const { violations } = await axe(page).analyze();
-    expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`)).toEqual([]);
+    await expect(page.locator(".drawer").first()).toBeVisible();
+    expect(await violations(page)).toEqual([]);
     await expectToFit(page);
   });
 }

@@ -1,7 +1,7 @@
 // The builder of embeds: what it shows is what readers get, and what it copies works on a page of another origin.
-import { AxeBuilder } from "@axe-core/playwright";
-import { follow, open, openWhole } from "../support/faultline.js";
+import { follow, knobsOf, open, openWhole } from "../support/faultline.js";
 import { expect, frameOf, test } from "../support/host.js";
+import { violations } from "../support/look.js";
 
 /** The parts of the builder. */
 function builder(page) {
@@ -90,6 +90,7 @@ test("the builder shows a lab in a frame, wherever the visit began", async ({ pa
 
 test("every part that can be hidden is there, and hidden when it is asked for", async ({ page }) => {
   test.slow();
+  await page.emulateMedia({ reducedMotion: "reduce" });
   await open(page, "embed/");
   const options = builder(page).list("What to embed").getByRole("option");
   const labs = await options.evaluateAll((all) => all.map((it) => it.value));
@@ -106,9 +107,7 @@ test("every part that can be hidden is there, and hidden when it is asked for", 
     // What changes a part of a diagram comes with a press on it.
     const block = page.getByRole("treeitem").last();
     if (await block.count()) await block.click();
-    const words = await page.evaluate(() => document.documentElement.dataset.words);
-    const knobs = await (await page.request.get(new URL(`lab-${lab}.txt`, words).href)).text();
-    const parts = knobs.split("\n").map((line) => line.split("\t")).filter(([kind]) => kind === "part");
+    const parts = knobsOf(lab, "part");
     expect(parts.length, lab).toBeGreaterThan(3);
     for (const [, name] of parts) {
       await expect(page.locator(`#main .${name}`).first(), `${lab}: ${name}`).toBeAttached();
@@ -119,8 +118,7 @@ test("every part that can be hidden is there, and hidden when it is asked for", 
 test("the builder and the examples have no violation and fit a phone @phone", async ({ page }) => {
   for (const path of ["embed/?lab=quorum&n=5", "embedding/"]) {
     await open(page, path);
-    const { violations } = await new AxeBuilder({ page }).exclude("iframe").analyze();
-    expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`)).toEqual([]);
+    expect(await violations(page)).toEqual([]);
     const room = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     expect(room, path).toBeLessThanOrEqual(0);
   }

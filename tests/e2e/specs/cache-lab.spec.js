@@ -1,6 +1,6 @@
 // The cache lab: a cache is emptied and its site does not recover, a short queue brings it back, rules side by side.
 import { expect, open as begin, openWhole as open, parameter, test } from "../support/faultline.js";
-import { axe, expectToFit } from "../support/look.js";
+import { expectToFit, violations } from "../support/look.js";
 
 const LAB = "labs/cache/";
 
@@ -58,8 +58,7 @@ test("own requests are typed, and a wrong one is named with its fix", async ({ p
 for (const query of ["room=2000", "show=rules", "show=steps"]) {
   test(`axe is content with ${query}`, { tag: "@phone" }, async ({ page }) => {
     await open(page, `${LAB}?${query}`);
-    const { violations } = await axe(page).analyze();
-    expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`)).toEqual([]);
+    expect(await violations(page)).toEqual([]);
     await expectToFit(page);
   });
 }

@@ -1,9 +1,9 @@
 // Course packages in a course system, with scorm-again as the runtime in the page above. cmi5.spec.js is about cmi5.
-import AxeBuilder from "@axe-core/playwright";
 import { expect, test } from "../support/faultline.js";
 import { expectToFit } from "../support/look.js";
 import * as course from "../support/course.js";
 import { MOODLE, ONLY_REQUIRED } from "../support/systems.js";
+import { violations } from "../support/look.js";
 
 const { answer, courseOf, interactions, kept, openInSystem, tell, unpack, value, VERSIONS, withoutSite } = course;
 
@@ -396,8 +396,7 @@ test.describe("the shell", () => {
       await page.goto(`${unpacked.url}${TOPIC}.html`);
       await page.getByRole("button", { name: /^Cards/ }).click();
       await expect(page.getByText(`Card 1 of ${cards.length}`)).toBeVisible();
-      const { violations } = await new AxeBuilder({ page }).exclude("iframe").analyze();
-      expect(violations.map(({ id, nodes }) => [id, nodes.map((node) => node.html)])).toEqual([]);
+      expect(await violations(page)).toEqual([]);
       await expectToFit(page);
     });
   }

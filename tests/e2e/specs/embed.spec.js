@@ -1,8 +1,8 @@
 // Faultline in a page of another site: three frames by one script, each with its own wishes; hostile hosts and links.
 import { readFileSync } from "node:fs";
-import { open, ROUTES } from "../support/faultline.js";
+import { knobsOf, open, ROUTES } from "../support/faultline.js";
 import { expect, frameOf, listenToElements, test } from "../support/host.js";
-import { axe } from "../support/look.js";
+import { violations } from "../support/look.js";
 
 /** An element with these attributes, and its id for content. */
 function element(id, attributes) {
@@ -147,10 +147,8 @@ for (const route of ROUTES.filter((route) => route.startsWith("labs/"))) {
   test(`what can be locked in ${route} is disabled where it is drawn, and says so`, async ({ page }) => {
     const id = route.split("/")[1];
     await page.setViewportSize({ width: 1100, height: 6000 });
-    await open(page, route);
-    const words = await page.evaluate(() => document.documentElement.dataset.words);
-    const lines = (await (await page.request.get(`${words}lab-${id}.txt`)).text()).split("\n");
-    const keys = lines.map((line) => line.split("\t")).filter(([kind]) => kind === "key");
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    const keys = knobsOf(id, "key");
     await open(page, `${route}?embed=1&lock=${keys.map(([, key]) => key).join(",")}`);
     const blanks = keys.filter(([, key]) => new URLSearchParams(BLANKS[id]).has(key));
     for (const [, key, label] of keys.filter((row) => !blanks.includes(row) && !WITHOUT_CONTROL[id]?.includes(row[1]))) {
@@ -551,10 +549,7 @@ for (const [name, path] of [
       await open(page, `${path}&theme=${theme}`);
       await expect(page.getByRole("link", { name: "Open in Faultline" })).toBeVisible();
       if (path.includes("goal=")) await expect(page.getByRole("region", { name: "Goal" })).toBeVisible();
-      const tags = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
-      const { violations } = await axe(page).withTags(tags).analyze();
-      const said = ({ id, nodes }) => nodes.map(({ target, failureSummary }) => `${id} ${target} ${failureSummary}`);
-      expect(violations.flatMap(said)).toEqual([]);
+      expect(await violations(page)).toEqual([]);
     });
   }
 }

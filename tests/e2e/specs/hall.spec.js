@@ -1,8 +1,12 @@
 // A lab before a lecture hall: every story at two sizes of a projector, led by the two keys of a remote. Whatever the hall
 // needs has to be in sight, and large enough for the last row.
-import { expect, open, openDrawer, parameter, ROUTES, test } from "../support/faultline.js";
+import { expect, open, openDrawer, parameter, ROUTES, STILL, test } from "../support/faultline.js";
 
 const LABS = ROUTES.filter((route) => /^labs\/./.test(route));
+const PROJECTORS = [
+  { width: 1920, height: 1080 },
+  { width: 1024, height: 768 },
+];
 /** The size of the smallest type that matters, where the screen has 1,920 pixels. */
 const READABLE = 28;
 
@@ -45,31 +49,31 @@ function faults(page, readable) {
   }, readable);
 }
 
-for (const [width, height] of [
-  [1920, 1080],
-  [1024, 768],
-]) {
-  test.describe(`at ${width} × ${height}`, () => {
-    // Where motion is unwelcome, each step shows at once how it ends.
-    test.use({ viewport: { width, height }, contextOptions: { reducedMotion: "reduce" } });
+test.describe("on both projectors", () => {
+  test.use({ ...STILL, viewport: PROJECTORS[0] });
 
-    for (const lab of LABS) {
-      test(`a remote leads a hall through the story of ${lab}`, async ({ page }) => {
-        await open(page, `${lab}?present=1`);
-        await expect(next(page)).toBeVisible({ timeout: 20_000 });
-        const n = await story(page).locator(".story-steps button").count();
-        expect(n).toBeGreaterThan(2);
-        for (let nth = 1; nth <= n; nth += 1) {
-          await expect(number(page)).toHaveText(String(nth));
-          await expect(page.locator("#picture svg").first()).toBeInViewport({ ratio: 0.9 });
-          await expect.poll(() => faults(page, width === 1920 ? READABLE : 0), { message: `step ${nth}` }).toEqual([]);
-          if (nth < n) await page.keyboard.press("PageDown");
+  for (const lab of LABS) {
+    test(`a remote leads a hall through the story of ${lab}`, async ({ page }) => {
+      await open(page, `${lab}?present=1`);
+      await expect(next(page)).toBeVisible({ timeout: 20_000 });
+      const n = await story(page).locator(".story-steps button").count();
+      expect(n).toBeGreaterThan(2);
+      const screens = [...PROJECTORS];
+      for (let nth = 1; nth <= n; nth += 1) {
+        await expect(number(page)).toHaveText(String(nth));
+        for (const screen of screens) {
+          await page.setViewportSize(screen);
+          const message = `step ${nth} at ${screen.width}`;
+          await expect(page.locator("#picture svg").first(), message).toBeInViewport({ ratio: 0.9 });
+          await expect.poll(() => faults(page, screen.width === 1920 ? READABLE : 0), { message }).toEqual([]);
         }
-        await back(page, n - 1);
-      });
-    }
-  });
-}
+        screens.reverse();
+        if (nth < n) await page.keyboard.press("PageDown");
+      }
+      await back(page, n - 1);
+    });
+  }
+});
 
 test("a hall votes, and the run answers", async ({ page }) => {
   await open(page, "labs/quorum/");
@@ -132,7 +136,17 @@ test("each question and each challenge of a lab can be shown to a hall", async (
   await openDrawer(page, "Predict first");
   await page.getByRole("region", { name: "Predict first" }).getByRole("button", { name: "Present" }).click();
   await expect(page.locator(".ballot li")).not.toHaveCount(0);
+  await page.evaluate(() => {
+    const look = () => (globalThis.wasRevealed ||= document.querySelector(".ballot .right") !== null);
+    new MutationObserver(look).observe(document.body, { subtree: true, attributes: true, childList: true });
+  });
+  // On a slow device the page is painted between two renderings.
+  const browser = await page.context().newCDPSession(page);
+  await browser.send("Emulation.setCPUThrottlingRate", { rate: 6 });
   await page.keyboard.press("PageDown");
+  await expect(next(page)).toHaveText("Skip", { timeout: 20_000 });
+  await browser.send("Emulation.setCPUThrottlingRate", { rate: 1 });
+  expect(await page.evaluate(() => globalThis.wasRevealed), "the answer was seen before its run").toBe(false);
   await expect(page.locator(".ballot .right")).toHaveCount(1, { timeout: 30_000 });
   await expect(next(page)).toHaveText("Next question");
   await page.keyboard.press("Escape");

@@ -1,6 +1,6 @@
 // The lab on self-healing: its story, and what else can happen to the pods.
 import { expect, open, openWhole, parameter, test } from "../support/faultline.js";
-import { axe, expectToFit } from "../support/look.js";
+import { expectToFit, violations } from "../support/look.js";
 
 const LAB = "labs/healing/";
 
@@ -42,9 +42,10 @@ test("by keyboard alone: the run goes on from event to event", async ({ page }) 
 
 for (const query of ["", "?trouble=load&pods=3&busy=67&scale=80", "?trouble=bug"]) {
   test(`axe is content with ${query || "the story"}`, { tag: "@phone" }, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: "reduce" });
     await openWhole(page, `${LAB}${query}`);
-    const { violations } = await axe(page).analyze();
-    expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`)).toEqual([]);
+    await expect(page.locator(".drawer").first()).toBeVisible();
+    expect(await violations(page)).toEqual([]);
     await expectToFit(page);
   });
 }

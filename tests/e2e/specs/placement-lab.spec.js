@@ -1,6 +1,6 @@
 // The placement lab: the same keys under five strategies, what requests touch, salting, and people's own keys.
 import { expect, openWhole as open, parameter, test } from "../support/faultline.js";
-import { axe, expectToFit } from "../support/look.js";
+import { expectNoViolations, expectToFit } from "../support/look.js";
 
 const LAB = "labs/placement/";
 
@@ -105,10 +105,6 @@ test("a phone shows one measure at a time", { tag: "@phone-only @phone" }, async
 });
 
 test("nothing stands in anybody's way, by day and by night", { tag: "@phone" }, async ({ page }) => {
-  for (const colorScheme of ["light", "dark"]) {
-    await page.emulateMedia({ colorScheme });
-    await open(page, `${LAB}?data=users&access=celebrity&hot=1&weights=2`);
-    const { violations } = await axe(page).analyze();
-    expect(violations.map(({ id, nodes }) => [id, nodes.map((node) => node.target)])).toEqual([]);
-  }
+  await open(page, `${LAB}?data=users&access=celebrity&hot=1&weights=2`);
+  await expectNoViolations(page);
 });

@@ -1,6 +1,6 @@
 // The rebalancing lab: the ring and its rivals on the same keys, changes by button and as text, large sizes in pieces.
 import { expect, openWhole as open, parameter, test } from "../support/faultline.js";
-import { axe, expectToFit } from "../support/look.js";
+import { expectToFit, violations } from "../support/look.js";
 
 const LAB = "labs/rebalancing/";
 
@@ -162,8 +162,7 @@ test("a challenge is marked as the settings change", async ({ page }) => {
 for (const query of ["scheme=mod", "n=30&scheme=rendezvous", "scheme=jump&do=remove n0", "n=999&v=100&keys=100"]) {
   test(`axe is content with ${query}`, { tag: "@phone" }, async ({ page }) => {
     await open(page, link(query));
-    const { violations } = await axe(page).analyze();
-    expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`)).toEqual([]);
+    expect(await violations(page)).toEqual([]);
   });
 }
 

@@ -1,5 +1,5 @@
 // The whole site in one file, opened from a disk: every page, every way about, and not one request.
-import { copyFileSync, mkdtempSync, rmSync } from "node:fs";
+import { copyFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -72,13 +72,16 @@ test("from the map to a topic, a lab, a run and the cards, and back", async ({ p
 });
 
 test("every page of the site opens by its address", async ({ page, file }) => {
-  test.setTimeout(240_000);
-  for (const route of ROUTES) {
-    await page.goto("about:blank");
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  for (const [at, route] of ROUTES.entries()) {
+    // The file starts anew for the first page of each kind, and follows its address to the others.
+    if (route.split("/")[0] !== ROUTES[at - 1]?.split("/")[0]) await page.goto("about:blank");
     await open(page, `${file}#/${route}`);
+    const [, title] = /<title>(.*?)<\/title>/.exec(readFileSync(join(SITE, route, "index.html"), "utf8"));
+    await expect(page).toHaveTitle(title.replaceAll("&amp;", "&"));
+    await expect(page.getByText("Fetching this part of the page"), route).toHaveCount(0);
     await expect(page.getByRole("heading", { level: 1 }), route).toBeVisible();
     await expect(page.getByRole("alert"), route).toHaveCount(0);
-    await expect(page, route).not.toHaveTitle(/not found/i);
   }
 });
 

@@ -1,14 +1,13 @@
 // Every lab's story as readers go through it: on a phone by tapping the large button, elsewhere by keyboard alone.
-import { expect, open, ROUTES, test } from "../support/faultline.js";
-import { axe, smallLetters } from "../support/look.js";
+import { expect, open, ROUTES, STILL, test } from "../support/faultline.js";
+import { smallLetters, violations } from "../support/look.js";
 
 /** The smallest letters in a picture, in pixels on the screen. */
 const LETTERS_MIN = 12;
 
 const LABS = ROUTES.filter((route) => /^labs\/./.test(route));
 
-// Where motion is unwelcome, each step shows at once how it ends.
-test.use({ contextOptions: { reducedMotion: "reduce" } });
+test.use(STILL);
 
 for (const lab of LABS) {
   test(`one button leads through the story of ${lab}`, { tag: "@phone" }, async ({ page, isMobile }) => {
@@ -16,6 +15,8 @@ for (const lab of LABS) {
     const story = page.getByRole("region", { name: "Story", exact: true });
     const [lead, said] = [story.locator(".story-moves button").first(), story.locator(".said")];
     await expect(lead).toBeVisible({ timeout: 20_000 });
+    // Until a first run is worked out, the picture of the prerendered page stays.
+    await expect(page.locator("#picture .unfinished")).toHaveCount(0, { timeout: 20_000 });
     const n = await story.locator(".story-steps button").count();
     expect(n).toBeGreaterThan(2);
     if (!isMobile) await lead.focus();
@@ -30,8 +31,7 @@ for (const lab of LABS) {
       expect(await smallLetters(page, "#picture", LETTERS_MIN), `step ${nth}`).toEqual([]);
       if (!isMobile) {
         // The rest of the page is seen in a11y.spec.js.
-        const { violations } = await axe(page).include(".story").analyze();
-        expect(violations.map(({ id, nodes }) => [id, nodes.map(({ target }) => target)]), `step ${nth}`).toEqual([]);
+        expect(await violations(page, { within: ".story" }), `step ${nth}`).toEqual([]);
       }
       const isAsked = (await story.locator(".guesses").count()) > 0;
       if (isMobile) await lead.tap();

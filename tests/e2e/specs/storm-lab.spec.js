@@ -1,6 +1,6 @@
 // The lab on retry storms: its story, the settings that bring the service back, and what else would.
 import { expect, open, openWhole, parameter, test } from "../support/faultline.js";
-import { axe, expectToFit } from "../support/look.js";
+import { expectToFit, violations } from "../support/look.js";
 
 const LAB = "labs/storm/";
 
@@ -60,9 +60,10 @@ test("the lesson's figure tells the time of its long run in seconds", async ({ p
 
 for (const query of ["", "?queue=100", "?breaker=polly&run=60s"]) {
   test(`axe is content with ${query || "the story"}`, { tag: "@phone" }, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: "reduce" });
     await openWhole(page, `${LAB}${query}`);
-    const { violations } = await axe(page).analyze();
-    expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`)).toEqual([]);
+    await expect(page.locator(".drawer").first()).toBeVisible();
+    expect(await violations(page)).toEqual([]);
     await expectToFit(page);
   });
 }

@@ -1,8 +1,10 @@
 // What can be taken along from a lab: pictures as files, a sheet of paper, links that last.
-import AxeBuilder from "@axe-core/playwright";
 import { readFileSync } from "node:fs";
 import jsQR from "jsqr";
-import { expect, openWhole as open, test } from "../support/faultline.js";
+import { expect, openWhole as open, STILL, test } from "../support/faultline.js";
+import { violations } from "../support/look.js";
+
+test.use(STILL);
 
 const LABS = {
   availability: ["Block diagram", "A simulated year"],
@@ -62,10 +64,19 @@ function inspect(page, text) {
   }, text);
 }
 
+/** Has the page only note what would be on paper, and gives that. */
+async function print(page) {
+  await page.evaluate(() => void (window.print = () => document.documentElement.setAttribute("data-printed", "yes")));
+  await page.getByRole("button", { name: "Print", exact: true }).click();
+  await expect(page.locator("html")).toHaveAttribute("data-printed", "yes");
+  await page.emulateMedia({ media: "print" });
+  return page.locator("#print-sheet");
+}
+
 /** How many colours a picture has, drawn in a page that knows no style sheet of ours. */
 async function colours(context, bytes, type) {
-  const page = await context.newPage();
-  const found = await page.evaluate(async (address) => {
+  const page = context.pages()[1] ?? (await context.newPage());
+  return page.evaluate(async (address) => {
     const image = new Image();
     image.src = address;
     await image.decode();
@@ -76,12 +87,10 @@ async function colours(context, bytes, type) {
     const pixels = new Uint32Array(pen.getImageData(0, 0, canvas.width, canvas.height).data.buffer);
     return { width: canvas.width, height: canvas.height, n: new Set(pixels).size };
   }, `data:${type};base64,${bytes.toString("base64")}`);
-  await page.close();
-  return found;
 }
 
 for (const [lab, titles] of Object.entries(LABS)) {
-  test(`${lab}: each picture can be saved, and stands alone`, async ({ page, context }) => {
+  test(`${lab}: each picture can be saved and stands alone, and the sheet names every setting once`, async ({ page, context }) => {
     await open(page, `labs/${lab}/`);
     for (const title of titles) {
       // Some are worked out first.
@@ -106,6 +115,13 @@ for (const [lab, titles] of Object.entries(LABS)) {
       expect(name).toMatch(new RegExp(`^faultline-[a-z0-9-]+-${fingerprint}\\.svg$`));
       expect((await colours(context, bytes, "image/svg+xml")).n, `${title} is drawn`).toBeGreaterThan(8);
     }
+    await page.keyboard.press("Escape");
+    const settings = (await print(page)).getByRole("table", { name: "Settings" });
+    const labels = await settings.getByRole("rowheader").allTextContents();
+    expect(labels.length).toBeGreaterThan(3);
+    expect(new Set(labels).size).toBe(labels.length);
+    expect(labels).not.toContain("Speed");
+    expect(labels).not.toContain("What to change");
   });
 }
 
@@ -135,8 +151,7 @@ test("the dialog is used by keyboard, has no fault, and gives the focus back", a
   await expect(list).toBeFocused();
   await page.keyboard.press("ArrowDown");
   await expect(box.getByRole("img")).toHaveAttribute("alt", /^CAP: CP\. CP\. At /);
-  const { violations } = await new AxeBuilder({ page }).include("dialog").analyze();
-  expect(violations).toEqual([]);
+  expect(await violations(page, { within: "dialog" })).toEqual([]);
   await page.keyboard.press("Escape");
   await expect(box).toBeHidden();
   await expect(opener).toBeFocused();
@@ -169,14 +184,10 @@ test("a script that cannot be fetched is said", async ({ page, complaints }) => 
   await expect(page.getByText("That did not work:")).toBeVisible();
 });
 
-/** Opens a lab whose printing only notes what would be on paper. */
+/** Opens a lab, and gives its sheet. */
 async function printed(page, address) {
-  await page.addInitScript(() => (window.print = () => document.documentElement.setAttribute("data-printed", "yes")));
   await open(page, address);
-  await page.getByRole("button", { name: "Print", exact: true }).click();
-  await expect(page.locator("html")).toHaveAttribute("data-printed", "yes");
-  await page.emulateMedia({ media: "print" });
-  return page.locator("#print-sheet");
+  return print(page);
 }
 
 test("the sheet has picture, settings, what came of them, and a code that leads back", async ({ page }) => {
@@ -225,17 +236,6 @@ test("a link that is too long for a code is printed without one, and says so", a
   await expect(sheet).toContainText("The link is too long for a code that a phone could read.");
   await expect(sheet.locator(".address")).toContainText("149+write+c0+x=149");
 });
-
-for (const lab of Object.keys(LABS)) {
-  test(`${lab}: its sheet names every setting once`, async ({ page }) => {
-    const sheet = await printed(page, `labs/${lab}/`);
-    const labels = await sheet.getByRole("table", { name: "Settings" }).getByRole("rowheader").allTextContents();
-    expect(labels.length).toBeGreaterThan(3);
-    expect(new Set(labels).size).toBe(labels.length);
-    expect(labels).not.toContain("Speed");
-    expect(labels).not.toContain("What to change");
-  });
-}
 
 test("printed without the button, a lab shows picture, settings, verdicts and nothing to press", async ({ page }) => {
   await open(page, "labs/quorum/");

@@ -1,5 +1,5 @@
 // What all specs share: a page that fails on anything the browser complains about, and words for going about the site.
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test as base } from "@playwright/test";
 
@@ -12,6 +12,20 @@ export const ROUTES = readdirSync(join(FAULTLINE_SERVER_ROOT, FAULTLINE_NESTED),
   .filter((path) => path.split("/").pop() === "index.html")
   .map((path) => path.slice(0, -"index.html".length))
   .sort();
+
+/** What can be locked in a lab (`key`) or hidden (`part`): the kind, a name and a label each. */
+export function knobsOf(lab, kind) {
+  const assets = join(FAULTLINE_SERVER_ROOT, FAULTLINE_NESTED, "assets");
+  const words = readdirSync(assets).find((name) => name.startsWith("words-"));
+  const lines = readFileSync(join(assets, words, `lab-${lab}.txt`), "utf8").split("\n");
+  return lines.map((line) => line.split("\t")).filter(([first]) => first === kind);
+}
+
+/**
+ * For `test.use`, where a test is not about playing: each step of a story shows at once how it ends. A story that plays
+ * takes more than half a core.
+ */
+export const STILL = { contextOptions: { reducedMotion: "reduce" } };
 
 export const LAB = "labs/availability/";
 

@@ -1,12 +1,28 @@
 // What holds for the look of every page: axe finds nothing, nothing is too wide, a finger finds every target.
-import { AxeBuilder } from "@axe-core/playwright";
+import { readFileSync } from "node:fs";
 import { expect } from "@playwright/test";
 
+const AXE = readFileSync(new URL(import.meta.resolve("axe-core/axe.min.js")), "utf8");
 const TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
 
-/** Axe for a page, without its frames. It describes only what it finds wrong: naming all that passes takes it long. */
-export function axe(page) {
-  return new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ["violations"] });
+/**
+ * What axe finds wrong, a line each: in a page or `within` a part of it, by the rules that `runOnly` names. A page in a
+ * frame has landmarks of its own, and is looked at by itself.
+ */
+export async function violations(page, { within = "html", runOnly = TAGS } = {}) {
+  // Once for a page: reading axe takes longer than most of its runs.
+  if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(`${AXE};0`);
+  return page.evaluate(
+    async ([within, runOnly]) => {
+      // Describing all that passes would take it long.
+      const options = { runOnly, iframes: false, resultTypes: ["violations"] };
+      const { violations } = await globalThis.axe.run({ include: within, exclude: "iframe" }, options);
+      return violations.flatMap(({ id, help, nodes }) =>
+        nodes.map(({ target, failureSummary }) => `${id}: ${help}\n  ${target}\n  ${failureSummary}`),
+      );
+    },
+    [within, runOnly],
+  );
 }
 
 /**
@@ -28,13 +44,8 @@ export async function expectNoViolations(page) {
   const isPhone = page.viewportSize().width < 600;
   for (const colorScheme of isPhone ? ["light"] : ["light", "dark"]) {
     await page.emulateMedia({ colorScheme });
-    // A page in a frame has landmarks of its own, and is looked at by itself.
-    const own = axe(page).exclude("iframe");
-    const { violations } = await (colorScheme === "light" ? own.withTags(TAGS) : own.withRules("color-contrast")).analyze();
-    const said = violations.flatMap(({ id, help, nodes }) =>
-      nodes.map(({ target, failureSummary }) => `${colorScheme}: ${id}: ${help}\n  ${target}\n  ${failureSummary}`),
-    );
-    expect(said).toEqual([]);
+    const runOnly = colorScheme === "light" ? TAGS : ["color-contrast"];
+    expect(await violations(page, { runOnly }), colorScheme).toEqual([]);
   }
 }
 

@@ -3,6 +3,8 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 3 * * *"
 
 permissions:
   contents: read
@@ -18,7 +20,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        groups: [lint native, browser, e2e install]
+        # The wasm tests compile the whole program once more: once a day.
+        groups: ${{ fromJSON(github.event_name == 'schedule' && '["browser"]' || '["lint native", "e2e install"]') }}
     name: ${{ matrix.groups }}
     runs-on: ubuntu-latest
     timeout-minutes: 60

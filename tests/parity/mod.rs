@@ -4,7 +4,7 @@
 //! A run's log is left out: its fingerprint stands for every event, `faultline report` shows them, and the model's
 //! golden traces keep their wording.
 //!
-//! The native test writes the file anew with `UPDATE_EXPECT=1`; the test in the browser only ever reads it.
+//! The native test writes the file anew with `UPDATE_EXPECT=1`; the tests in a browser only ever read it.
 
 use std::fmt::Write;
 

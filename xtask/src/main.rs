@@ -44,7 +44,8 @@ cargo xtask <command>
         [--no-courses]                without the packages for course systems, which are three quarters of the site
         [--no-offline]                no browser keeps the site for times without a network, and those that do forget it
   test [lint|native|browser|e2e|install|archive]...
-                                      all tests, or the groups named; `test e2e -- <arguments>` hands them to Playwright;
+                                      the groups named, or all but `browser` (daily) and `archive` (for a release);
+                                      `test e2e -- <arguments>` hands them to Playwright;
                                       `--no-build` tests the dist/ that is there
   bench                               bytes of the first load, start-up times, speed of the model and of the quorum lab
         [--beside FOLDER]             only how soon the quorum lab can be used, beside the page in that folder

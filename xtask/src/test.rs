@@ -4,14 +4,17 @@
 //! lint      format, clippy natively and for wasm32
 //! native    cargo test of the whole workspace
 //! e2e       release build, then Playwright on dist/ below a nested folder of Python's web server
-//! browser   the app's wasm tests in headless Chromium
 //! install   the program with the site of dist/ inside, as cargo installs it from a repository
-//! archive   the same from a packaged source archive; only where it is asked for, before a release
+//! browser   the app's wasm tests in headless Chromium; only where it is asked for, once a day
+//! archive   as `install`, from a packaged source archive; only where it is asked for, before a release
 //! ```
+//!
+//! The wasm tests need the whole program compiled once more. That it gives the native results in a browser is asked of
+//! the release itself, with each change: `tests/e2e/specs/parity.spec.js`.
 //!
 //! A release of the program keeps one core busy for minutes. So where all is tested it is made beside the first steps,
 //! with the tools that come after them, and the pages are written by the programs that the native tests have compiled.
-//! The tests of the site often wait for a story to play: what the last steps need is compiled in those pauses.
+//! The tests of the site often wait for a story to play: the program is installed in those pauses.
 
 use crate::{
     build::{self, Kind, Plan},
@@ -83,7 +86,7 @@ impl Group {
 /// What to test.
 #[derive(Debug, Default, PartialEq)]
 pub struct Options {
-    /// All groups if empty, except for [`Group::Archive`].
+    /// All groups if empty, except for [`Group::Browser`] and [`Group::Archive`].
     pub groups: Vec<Group>,
     /// Test the `dist/` that is there.
     pub no_build: bool,
@@ -93,7 +96,8 @@ pub struct Options {
 
 impl Options {
     fn has(&self, group: Group) -> bool {
-        if self.groups.is_empty() { group != Group::Archive } else { self.groups.contains(&group) }
+        let is_usual = !matches!(group, Group::Browser | Group::Archive);
+        if self.groups.is_empty() { is_usual } else { self.groups.contains(&group) }
     }
 }
 
@@ -109,10 +113,8 @@ struct Run<'a> {
     options: &'a Options,
     /// The release of the program, if it is made beside the first steps.
     program: Option<JoinHandle<Result<Program>>>,
-    /// What the last steps need, if it is compiled beside the tests of the site.
-    last: Option<JoinHandle<Result<Installed>>>,
-    /// The program that was installed there.
-    installed: Option<Installed>,
+    /// The installed program, if it is compiled beside the tests of the site.
+    installed: Option<JoinHandle<Result<Installed>>>,
 }
 
 /// A program that is made: its parts, and how long that took.
@@ -148,8 +150,8 @@ const STEPS: &[Step] = &[
     Step { name: "release build", group: Group::E2e, needs: &[], run: release_build },
     Step { name: "sizes", group: Group::E2e, needs: &[], run: |_| build::check_sizes(&crate::root().join("dist")) },
     Step { name: "end-to-end tests in Chromium", group: Group::E2e, needs: setup::SITE, run: end_to_end },
-    Step { name: "wasm tests in Chromium", group: Group::Browser, needs: setup::BROWSER, run: browser_tests },
     Step { name: "installed program", group: Group::Install, needs: setup::SITE, run: installed_program },
+    Step { name: "wasm tests in Chromium", group: Group::Browser, needs: setup::BROWSER, run: |_| browser_tests() },
     Step {
         name: "program from an archive",
         group: Group::Archive,
@@ -163,7 +165,7 @@ pub fn run(options: &Options) -> Result<()> {
     let start = Instant::now();
     let mut times: Vec<(&str, Duration)> = Vec::new();
     let is_beside = options.has(Group::Native) && options.has(Group::E2e) && !options.no_build;
-    let mut run = Run { options, program: None, last: None, installed: None };
+    let mut run = Run { options, program: None, installed: None };
     if is_beside {
         // Before, because the steps beside it look for them, too.
         setup::ensure(setup::LINT)?;
@@ -180,7 +182,7 @@ pub fn run(options: &Options) -> Result<()> {
     };
     let done = STEPS.iter().filter(|step| options.has(step.group)).try_for_each(&mut take);
     run.program.into_iter().for_each(shell::stop);
-    run.last.into_iter().for_each(shell::stop);
+    run.installed.into_iter().for_each(shell::stop);
     done?;
     println!("\nall passed in {}", shell::duration(start.elapsed()));
     for (name, time) in times {
@@ -191,7 +193,7 @@ pub fn run(options: &Options) -> Result<()> {
 
 /// Makes the program, and sets up what the steps after it need: nobody else does so meanwhile.
 fn program() -> Result<Program> {
-    [setup::BROWSER, setup::SITE].into_iter().try_for_each(setup::ensure)?;
+    setup::ensure(setup::SITE)?;
     setup::begin_build()?;
     let start = Instant::now();
     let parts = build::program(Kind::Release)?;
@@ -226,20 +228,12 @@ fn format_check() -> Result<()> {
     shell::run(&mut rustfmt, "the format check (mend it with `rustfmt`)")
 }
 
-/// Compiles the wasm tests and installs the program, with the time that other programs leave.
-fn compile_last() -> Result<Installed> {
-    shell::run(shell::patient_cargo().args(WASM_TESTS.split_whitespace()).arg("--no-run"), "compiling the wasm tests")?;
-    install::from_repository()
-}
-
 fn installed_program(run: &mut Run) -> Result<()> {
-    install::check(run.installed.take().map_or_else(install::from_repository, Ok)?)
+    let waited = |beside: JoinHandle<_>| beside.join().expect("a step fails without a panic");
+    install::check(run.installed.take().map_or_else(install::from_repository, waited)?)
 }
 
-fn browser_tests(run: &mut Run) -> Result<()> {
-    if let Some(last) = run.last.take() {
-        run.installed = Some(last.join().expect("a step fails without a panic")?);
-    }
+fn browser_tests() -> Result<()> {
     let (Some(browser), Some(driver)) = (setup::chromium(), setup::chromedriver()) else {
         bail!("Chromium and chromedriver are not there; run `cargo xtask setup`");
     };
@@ -277,9 +271,8 @@ fn end_to_end(run: &mut Run) -> Result<()> {
     }
     let server_root = crate::root().join("target/site/e2e");
     copy(&dist, &server_root.join(NESTED))?;
-    if run.options.has(Group::Browser) && run.options.has(Group::Install) {
-        setup::ensure(setup::BROWSER)?;
-        run.last = Some(shell::beside(compile_last));
+    if run.options.has(Group::Install) {
+        run.installed = Some(shell::beside(install::from_repository));
     }
     let mut playwright = playwright(&["test"])?;
     playwright
@@ -331,6 +324,18 @@ mod tests {
             settings(false)
                 .starts_with(r#"{"goog:chromeOptions": {"binary": "/usr/bin/chromium", "args": ["--headless", "#)
         );
+    }
+
+    #[test]
+    fn two_groups_run_only_where_they_are_named() {
+        let asked = |groups: &[Group]| -> Vec<Group> {
+            let options = Options { groups: groups.to_vec(), ..Options::default() };
+            let mut groups: Vec<Group> = STEPS.iter().map(|step| step.group).filter(|it| options.has(*it)).collect();
+            groups.dedup();
+            groups
+        };
+        assert_eq!(asked(&[]), [Group::Lint, Group::Native, Group::E2e, Group::Install]);
+        assert_eq!(asked(&[Group::Archive, Group::Browser]), [Group::Browser, Group::Archive]);
     }
 
     #[test]

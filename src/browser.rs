@@ -57,7 +57,7 @@ fn whole(address: &str) -> Option<Url> {
 }
 
 /// What the page's head tells other sites, such as its address, `og:url`.
-pub fn told(property: &str) -> Option<String> {
+pub fn meta_property(property: &str) -> Option<String> {
     let meta = document()?.query_selector(&format!("meta[property=\"{property}\"]")).ok()??;
     meta.get_attribute("content")
 }

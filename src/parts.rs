@@ -171,7 +171,7 @@ mod code {
             Part::Writing => Box::pin(writing()),
             Part::Lab(id) => {
                 let looks = loading::looks(id);
-                let view = labs::fetch(id).await.map_err(said)?;
+                let view = labs::fetch(id).await.map_err(failure_text)?;
                 if let Some(looks) = looks {
                     let _ = looks.await;
                 }
@@ -179,7 +179,7 @@ mod code {
                 return Ok(());
             }
         };
-        let view = view.await.map_err(said)?;
+        let view = view.await.map_err(failure_text)?;
         add(part, Code::Pages(view));
         Ok(())
     }
@@ -188,7 +188,7 @@ mod code {
         HERE.with_borrow_mut(|parts| parts.push((part, code)));
     }
 
-    fn said(_: SplitLoaderError) -> String {
+    fn failure_text(_: SplitLoaderError) -> String {
         "a part of the program did not arrive".to_owned()
     }
 

@@ -11,7 +11,7 @@ fn in_page(text: &str, page: &str) -> Vec<u8> {
 }
 
 /// The first question of a deck, or the lines that are offered.
-fn told(bytes: &[u8], reading: Reading) -> String {
+fn first_question(bytes: &[u8], reading: Reading) -> String {
     match read_deck("quiz.csv", bytes, reading) {
         Ok(read) => read.cards.first().map_or_else(String::new, |card| card.prompt.clone()),
         Err(Unread::Fault(why)) => why.to_owned(),
@@ -38,21 +38,21 @@ fn a_deck_is_the_same_in_every_encoding_that_can_be_told() {
         ("CRLF", DECK.replace('\n', "\r\n").into_bytes()),
         ("CR", DECK.replace('\n', "\r").into_bytes()),
     ] {
-        assert_eq!(told(&bytes, Reading::default()), "Was heißt Verfügbarkeit?", "{name}");
+        assert_eq!(first_question(&bytes, Reading::default()), "Was heißt Verfügbarkeit?", "{name}");
     }
     let russian = "question;answer\nЧто такое отказ?;Когда система не отвечает на запросы\n";
-    assert_eq!(told(&in_page(russian, "windows-1251"), Reading::default()), "Что такое отказ?");
+    assert_eq!(first_question(&in_page(russian, "windows-1251"), Reading::default()), "Что такое отказ?");
     let chinese = "question,answer\n什么是可用性？,系统可以使用的时间比例\n";
-    assert!(told(&in_page(chinese, "gb18030"), Reading::default()).contains("什么是可用性？"));
+    assert!(first_question(&in_page(chinese, "gb18030"), Reading::default()).contains("什么是可用性？"));
 }
 
 #[test]
 fn letters_that_may_be_others_are_asked_about() {
     let bytes = in_page("question,answer\nUn système très sûr ?,oui\n", "windows-1252");
-    let choices = told(&bytes, Reading::default());
+    let choices = first_question(&bytes, Reading::default());
     assert!(choices.starts_with("Un système très sûr ?,oui | "), "{choices}");
     let reading = Reading { letters: Some("windows-1252"), part: None };
-    assert_eq!(told(&bytes, reading), "Un système très sûr ?");
+    assert_eq!(first_question(&bytes, reading), "Un système très sûr ?");
 }
 
 #[test]
@@ -71,10 +71,10 @@ fn what_a_chatbot_wrote_is_read_without_its_words() {
 
 #[test]
 fn a_workbook_and_other_binaries_say_how_to_save_them() {
-    assert!(told(b"PK\x03\x04\x14\0\x06\0", Reading::default()).contains("choose “Save as”"));
-    assert!(told(b"\xd0\xcf\x11\xe0\xa1\xb1", Reading::default()).contains("choose “Save as”"));
-    assert!(told(b"PK\x03\x04\0\0collection.anki21b", Reading::default()).contains("Notes in Plain Text"));
-    assert!(told(b"%PDF-1.7\n\0\0\0\0", Reading::default()).contains("no text file"));
+    assert!(first_question(b"PK\x03\x04\x14\0\x06\0", Reading::default()).contains("choose “Save as”"));
+    assert!(first_question(b"\xd0\xcf\x11\xe0\xa1\xb1", Reading::default()).contains("choose “Save as”"));
+    assert!(first_question(b"PK\x03\x04\0\0collection.anki21b", Reading::default()).contains("Notes in Plain Text"));
+    assert!(first_question(b"%PDF-1.7\n\0\0\0\0", Reading::default()).contains("no text file"));
 }
 
 #[test]

@@ -76,7 +76,7 @@ pub fn is_divided(deeds: &[Deed], at: Tick, links: &Links) -> bool {
 }
 
 /// What a reader did, in a sentence.
-pub fn told(action: &Action) -> String {
+pub fn deed_sentence(action: &Action) -> String {
     let server = |server: &u8| name(End::Server(*server));
     let cable = |links| {
         let mut ends = None;

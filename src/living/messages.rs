@@ -25,7 +25,7 @@ fn hops_by<P: Protocol>(trace: &Trace<P>, shown: impl Fn(MessageId, &P::Message)
     let hop = |(number, (journey, payload)): (u32, (&Journey, &Payload<P::Message>))| {
         let (sign, is_write) = match payload {
             Payload::Peer(message) => shown(MessageId(number), message)?,
-            other => said(other, &trace.operations)?,
+            other => sign_of(other, &trace.operations)?,
         };
         let (from, to, lost) = (end(journey.from), end(journey.to), lost_at(journey, &trace.steps));
         Some(Hop { from, to, sent: journey.sent, due: journey.due, lost, sign, is_write, counts: false })
@@ -35,7 +35,7 @@ fn hops_by<P: Protocol>(trace: &Trace<P>, shown: impl Fn(MessageId, &P::Message)
 
 /// What a message between a person and a server shows, and whether it belongs to a write. None for those between
 /// servers.
-fn said<M>(payload: &Payload<M>, operations: &[Operation]) -> Option<(Sign, bool)> {
+fn sign_of<M>(payload: &Payload<M>, operations: &[Operation]) -> Option<(Sign, bool)> {
     let card = |value| Sign::Card(Card { value, look: Look::New });
     match payload {
         Payload::Request(request) => Some(match &request.action {

@@ -110,7 +110,7 @@ pub fn listen(
             wait: None,
             gone,
             has_refusal: false,
-            said: if gone.is_some() { format!("{sentence}, and gone") } else { sentence },
+            caption: if gone.is_some() { format!("{sentence}, and gone") } else { sentence },
         };
         all.push((heard, felt));
     }

@@ -133,7 +133,7 @@ pub struct Felt {
     /// Whether somebody else was refused meanwhile.
     pub has_refusal: bool,
     /// What the mark says in words.
-    pub said: String,
+    pub caption: String,
 }
 
 /// Something that lasted: a line in a row of the strip.

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::deeds::{Deed, What, deeds_of, told};
+use super::deeds::{Deed, What, deed_sentence, deeds_of};
 use super::draw;
 use super::lab::Living;
 use super::played::NEVER;
@@ -50,14 +50,14 @@ pub fn report<C: Living>(record: &Record, deeds: &[Deed], now: Tick) -> String {
     let mut text = format!("A run that goes on, up to {}\n", now.compact());
     for (row, name) in (0_u8..).zip(C::WORDS.rows) {
         let felt = record.felt[..record.n_felt(now)].iter().filter(|felt| felt.row == row);
-        let sentences: Vec<&str> = felt.map(|felt| felt.said.as_str()).collect();
+        let sentences: Vec<&str> = felt.map(|felt| felt.caption.as_str()).collect();
         if !sentences.is_empty() {
             text.push_str(&format!("{name}:\n  {}\n", sentences.join("\n  ")));
         }
     }
     for deed in deeds.iter().filter(|deed| deed.at <= now) {
         let sentence = match &deed.what {
-            What::Step(action) => told(action),
+            What::Step(action) => deed_sentence(action),
             What::Set(key, value) => C::changed(key, value).0,
         };
         text.push_str(&format!("{}: {sentence}\n", deed.at.compact()));

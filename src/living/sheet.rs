@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::board::Board;
 use super::clock::Clock;
-use super::deeds::{What, hurts, told};
+use super::deeds::{What, deed_sentence, hurts};
 use super::draw;
 use super::glance::{Glance, Turner, turn};
 use super::lab::Words;
@@ -155,7 +155,7 @@ impl Sheet {
                 let after = deed.at + Tick(12_000 * self.words.haste);
                 let n_after = n_felt - record.n_felt(after).min(n_felt);
                 let more = if hurts(action) && n_after > 1 { " Nobody has noticed yet." } else { "" };
-                format!("{}{more}", told(action))
+                format!("{}{more}", deed_sentence(action))
             }
         }
     }

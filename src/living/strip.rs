@@ -9,7 +9,7 @@ use faultline_model::tick::Tick;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::deeds::{Deed, What, told};
+use super::deeds::{Deed, What, deed_sentence};
 use super::draw::n;
 use super::record::{Band, Feeling, Felt, Record};
 use crate::browser;
@@ -186,7 +186,7 @@ fn signs(
             What::Set(..) => html! { <text x="-3" y="5">{ text }</text> },
         };
         let title = match &deed.what {
-            What::Step(action) => told(action),
+            What::Step(action) => deed_sentence(action),
             What::Set(setting, value) => changed(setting, value).0,
         };
         let class = if matches!(deed.what, What::Set(..)) { "deed rule" } else { "deed" };
@@ -283,7 +283,7 @@ fn mark(
     html! {
         <g key={format!("mark-{at}")} class={classes!("mark", kind, (picked == Some(at)).then_some("picked"))} role="button"
             data-mark={at.to_string()} tabindex={if active == Some(at) { "0" } else { "-1" }}
-            aria-label={format!("{}. Go back to this moment.", felt.said)} {onclick}
+            aria-label={format!("{}. Go back to this moment.", felt.caption)} {onclick}
             transform={format!("translate({} {})", n(x), n(y))}>
             <rect class="reach" x={n(-width / 2.0 - 4.0)} y={n(-paper.row / 2.0)}
                 width={n(width + 8.0)} height={n(paper.row)} />

@@ -84,7 +84,7 @@ impl<'a> Question<'a> {
         self.answers.starts_with(['=', '~', '#']) || truth(self.answers).is_some() || !self.name.is_empty()
     }
 
-    fn said(&self, text: &str) -> String {
+    fn plain_text(&self, text: &str) -> String {
         let text = unescaped(text.trim());
         let words = Words { is_html: self.form == "html", ..Words::default() };
         literal(if words.is_html { words.of(&text) } else { text }, false)
@@ -93,7 +93,7 @@ impl<'a> Question<'a> {
     /// What its card says. Its name is the card's, unless one before has it.
     fn fields(&self, place: Place, names: &mut Vec<String>) -> Result<Vec<Field>, &'static str> {
         let gap = if self.after.trim().is_empty() { "" } else { " _____ " };
-        let prompt = self.said(self.before) + gap + &self.said(self.after);
+        let prompt = self.plain_text(self.before) + gap + &self.plain_text(self.after);
         let (answers, general) = match find(self.answers, "####") {
             Some(at) => (self.answers[..at].trim(), &self.answers[at + 4..]),
             None => (self.answers, ""),
@@ -107,15 +107,15 @@ impl<'a> Question<'a> {
         }
         add("question", 0, prompt);
         if answers.is_empty() {
-            add("answer", 0, self.said(general));
+            add("answer", 0, self.plain_text(general));
             return Ok(fields);
         }
-        add("why", 0, self.said(general));
+        add("why", 0, self.plain_text(general));
         if let Some((is_true, feedback)) = truth(answers) {
             let [answer, wrong] = if is_true { ["True", "False"] } else { ["False", "True"] };
             add("answer", 0, answer.to_owned());
             add("wrong #", 1, wrong.to_owned());
-            add("why wrong #", 1, self.said(find(feedback, "#").map_or(feedback, |at| &feedback[..at])));
+            add("why wrong #", 1, self.plain_text(find(feedback, "#").map_or(feedback, |at| &feedback[..at])));
             return Ok(fields);
         }
         if let Some(number) = answers.strip_prefix('#') {
@@ -132,7 +132,7 @@ impl<'a> Question<'a> {
         }
         let parts = Part::all(answers);
         if let Some(steps) = steps(&parts) {
-            steps.into_iter().zip(1..).for_each(|(step, n)| add("step #", n, self.said(step)));
+            steps.into_iter().zip(1..).for_each(|(step, n)| add("step #", n, self.plain_text(step)));
             return Ok(fields);
         }
         let (right, wrong): (Vec<&Part>, Vec<&Part>) = parts.iter().partition(|part| part.is_right);
@@ -140,11 +140,12 @@ impl<'a> Question<'a> {
             return Err("it has several right answers; ask about one of them");
         }
         // Without wrong ones they are other ways to say the same, or pairs.
-        let right: Vec<String> = right.into_iter().map(|part| self.said(part.text).replace(" -> ", ": ")).collect();
+        let right: Vec<String> =
+            right.into_iter().map(|part| self.plain_text(part.text).replace(" -> ", ": ")).collect();
         add("answer", 0, right.join("\n"));
         for (part, n) in wrong.into_iter().zip(1..) {
-            add("wrong #", n, self.said(part.text));
-            add("why wrong #", n, self.said(part.feedback));
+            add("wrong #", n, self.plain_text(part.text));
+            add("why wrong #", n, self.plain_text(part.feedback));
         }
         Ok(fields)
     }

@@ -88,7 +88,7 @@ struct Kept {
     status: Status,
     topics: Vec<&'static Topic>,
     /// The decks that the topics were made of. Topics stay in memory for good, so they are not made for each change.
-    told: Rc<Shelf>,
+    in_topics: Rc<Shelf>,
     /// What the storage held when it was last looked at: other texts are another tab's.
     texts: Texts,
 }
@@ -118,7 +118,7 @@ impl Kept {
             shelf: Rc::default(),
             status: Status::Unread,
             topics: Vec::new(),
-            told: Rc::default(),
+            in_topics: Rc::default(),
             texts: Texts::new(),
         }
     }
@@ -127,7 +127,7 @@ impl Kept {
     fn with(&self, storage: &dyn Storage, change: Option<&mut dyn FnMut(&mut Shelf)>) -> Kept {
         let texts = DECKS.texts(storage);
         let is_change = change.is_some();
-        let is_known = self.status.is_kept() && texts.as_ref() == Ok(&self.texts) && self.told == self.shelf;
+        let is_known = self.status.is_kept() && texts.as_ref() == Ok(&self.texts) && self.in_topics == self.shelf;
         if is_known && !is_change {
             return self.clone();
         }
@@ -156,12 +156,12 @@ impl Kept {
         };
         let (status, texts) = (found.status(written), DECKS.texts(storage).unwrap_or_default());
         let shelf = Rc::new(shelf);
-        let (topics, topics_shelf) = if is_change || shelf == self.told {
-            (self.topics.clone(), self.told.clone())
+        let (topics, topics_shelf) = if is_change || shelf == self.in_topics {
+            (self.topics.clone(), self.in_topics.clone())
         } else {
             (content::take_own_topics(shelf.decks().iter().map(topic_of).collect()), shelf.clone())
         };
-        Kept { shelf, status, topics, told: topics_shelf, texts }
+        Kept { shelf, status, topics, in_topics: topics_shelf, texts }
     }
 }
 

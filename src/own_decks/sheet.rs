@@ -219,7 +219,7 @@ mod tests {
     }
 
     /// The questions and answers of a file, or what is asked.
-    fn told(text: &str) -> String {
+    fn cards_text(text: &str) -> String {
         match super::read(text, Reading::default()) {
             Err(Unread::Fault(why)) => why.to_owned(),
             Err(Unread::Doubt(doubt)) => {
@@ -297,7 +297,7 @@ mod tests {
                  write `Q:` and `A:` before the texts",
             ),
         ] {
-            assert_eq!(told(text), expect, "{text}");
+            assert_eq!(cards_text(text), expect, "{text}");
         }
     }
 
@@ -333,7 +333,7 @@ mod tests {
                 "What is R? Replies, in all · #tags? Words · Further cells were left out, such as “x”.",
             ),
         ] {
-            assert_eq!(told(text), expect, "{text}");
+            assert_eq!(cards_text(text), expect, "{text}");
         }
     }
 
@@ -368,7 +368,7 @@ mod tests {
             ),
             ("#separator:tab\n#html:true\nA lease is a lock that {{c1::ends}}.", "A lease is a lock that […]. ends"),
         ] {
-            assert_eq!(told(text), expect, "{text}");
+            assert_eq!(cards_text(text), expect, "{text}");
         }
     }
 
@@ -378,12 +378,12 @@ mod tests {
         let notes = sheet("Notes", "\"Read this first\"");
         let [one, two] = ["1", "2"].map(|n| sheet(&format!("Week {n}"), &format!("question,answer\n{n}?,yes\n,no")));
         assert_eq!(
-            told(&(notes.clone() + &one + &two)),
+            cards_text(&(notes.clone() + &one + &two)),
             "1? yes · 2? yes · line 3, column 1: sheet “Week 1”: it has no question; write one · line 3, column 1: sheet “Week 2”: \
              it has no question; write one · Sheets without a column `question` were left out: “Notes”.",
         );
-        assert_eq!(told(&(notes.clone() + &sheet("Cards", "What is it?,a\nWhy?,b"))), "What is it? a · Why? b");
-        assert!(told(&notes).contains("there are no cards in it"));
+        assert_eq!(cards_text(&(notes.clone() + &sheet("Cards", "What is it?,a\nWhy?,b"))), "What is it? a · Why? b");
+        assert!(cards_text(&notes).contains("there are no cards in it"));
     }
 
     #[test]

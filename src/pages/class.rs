@@ -74,7 +74,7 @@ pub fn ClassPage() -> Html {
                     { hint("Nothing leaves this computer, and nothing is kept: closing the page forgets all names.") }
                 </div>
             }) }
-            <div role="status">{ said(has_text, &classes) }</div>
+            <div role="status">{ classes_sentence(has_text, &classes) }</div>
             <ul class="notes" hidden={notes.is_empty()}>
                 { for notes.iter().map(|note| html! { <li>{ note.clone() }</li> }) }
             </ul>
@@ -92,7 +92,7 @@ pub fn ClassPage() -> Html {
 }
 
 /// What was found, in a sentence.
-fn said(has_text: bool, classes: &[Class]) -> String {
+fn classes_sentence(has_text: bool, classes: &[Class]) -> String {
     let n: usize = classes.iter().map(|class| class.handed.len()).sum();
     match (has_text, n, classes.len()) {
         (false, ..) => String::new(),

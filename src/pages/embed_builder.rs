@@ -427,7 +427,7 @@ fn copying(
 /// The address of the lab's oEmbed, for programs that ask for one; only a site that knows its address has it.
 fn oembed(embedding: &Embedding) -> Option<Text> {
     let lab = embedding.lab().filter(|_| embedding.place == Place::Elsewhere)?;
-    let address = browser::told("og:url")?;
+    let address = browser::meta_property("og:url")?;
     let site = address.strip_suffix(&Route::Builder.path())?;
     Some(Text { name: "oEmbed, of the lab as it comes", text: format!("{}\n", oembed_address(lab, site)) })
 }

@@ -70,7 +70,7 @@ impl Asked {
     }
 
     /// A value as the answer would be shown.
-    pub fn said(&self, value: Value) -> String {
+    pub fn value_text(&self, value: Value) -> String {
         value.shown(self.numeric.unit)
     }
 
@@ -112,7 +112,7 @@ impl Asked {
         let readings = answer::readings(typed, self.numeric.unit)?;
         match readings.doubt {
             Some(doubt) => Err(doubt),
-            None => Ok(readings.values.iter().map(|value| self.said(*value)).collect::<Vec<_>>().join(" or ")),
+            None => Ok(readings.values.iter().map(|value| self.value_text(*value)).collect::<Vec<_>>().join(" or ")),
         }
     }
 

@@ -49,7 +49,7 @@ pub fn calendar(title: &'static str, counts: &[usize], today: Day) -> Html {
     let columns = head(&["Week of", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"]);
     html! {
         <div class="calendar">
-            <svg viewBox={format!("0 0 {width} {height}")} role="img" aria-label={said(title, counts, day)}>
+            <svg viewBox={format!("0 0 {width} {height}")} role="img" aria-label={description(title, counts, day)}>
                 <g aria-hidden="true">
                     <g>{ for (0..counts.len()).step_by(7).filter_map(month) }</g>
                     <g>{ for [(0, "Mon"), (2, "Wed"), (4, "Fri")].into_iter().map(weekday) }</g>
@@ -77,7 +77,7 @@ fn squares(counts: &[usize]) -> [String; 5] {
     paths
 }
 
-fn said(title: &str, counts: &[usize], day: impl Fn(usize) -> Day) -> String {
+fn description(title: &str, counts: &[usize], day: impl Fn(usize) -> Day) -> String {
     let total: usize = counts.iter().sum();
     let n_days = counts.iter().filter(|count| **count > 0).count();
     let since = date_name(day(0));
@@ -114,8 +114,8 @@ mod tests {
     #[test]
     fn a_calendar_is_said_with_its_busiest_day() {
         let day = |at: usize| Day(TODAY.0 - 7 + at as i64);
-        assert_eq!(said("Reviews", &[0; 8], day), "Reviews since 14 Nov: none");
-        let description = said("Reviews", &[0, 3, 0, 9, 0, 0, 9, 1], day);
+        assert_eq!(description("Reviews", &[0; 8], day), "Reviews since 14 Nov: none");
+        let description = description("Reviews", &[0, 3, 0, 9, 0, 0, 9, 1], day);
         assert_eq!(description, "Reviews since 14 Nov: 22 on 4 of 8 days, most on 20 Nov (9)");
     }
 }

@@ -43,7 +43,7 @@ pub struct Marker {
 #[derive(Debug, Clone, PartialEq)]
 pub struct Chart {
     /// What it shows, in a sentence, with its result; it is the picture's description.
-    pub said: String,
+    pub description: String,
     pub x: Axis,
     pub y: Axis,
     /// At most four: there are no more patterns.
@@ -159,7 +159,8 @@ pub fn picture(chart: &Chart) -> Html {
     let (plot_width, plot_height) = (width - LEFT - RIGHT + 8, height - TOP - BOTTOM + 8);
     // A picture within the picture: what lies beyond the axes is cut off.
     html! {
-        <svg class="chart-picture" role="img" aria-label={chart.said.clone()} viewBox={format!("0 0 {width} {height}")}>
+        <svg class="chart-picture" role="img" aria-label={chart.description.clone()}
+            viewBox={format!("0 0 {width} {height}")}>
             { axes(&plot) }
             <svg x={(LEFT - 4).to_string()} y={(TOP - 4).to_string()} width={plot_width.to_string()}
                 height={plot_height.to_string()}
@@ -312,7 +313,7 @@ mod tests {
     fn sample(is_log: bool) -> Chart {
         let axis = |label: &str, from, to, is_log| Axis { label: label.to_owned(), from, to, is_log, decimals: 1 };
         Chart {
-            said: "Reads become current.".to_owned(),
+            description: "Reads become current.".to_owned(),
             x: axis("Time, ms", 1.0, 100.0, is_log),
             y: axis("Current reads, %", 0.0, 100.0, false),
             series: vec![Series {

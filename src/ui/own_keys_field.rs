@@ -17,7 +17,7 @@ use yew::prelude::*;
 use super::number::grouped;
 use super::panel::{hint, message, nothing};
 use super::table::{Row, head, table, text};
-use super::words::{self, own_keys as said};
+use super::words::{self, own_keys as key_words};
 use crate::browser;
 use crate::files::{self, Doubt, Reading as How, Unread};
 
@@ -111,20 +111,20 @@ pub fn OwnKeysField(props: &OwnKeysFieldProps) -> Html {
     html! {
         <div ondragover={on_over} ondrop={on_drop}>
             <div class="field">
-                <label for="own-text">{ said::FIELD }</label>
+                <label for="own-text">{ key_words::FIELD }</label>
                 <textarea ref={field} id="own-text" rows="4" spellcheck="false" autocapitalize="off" autocomplete="off"
                     value={props.text.clone()} aria-describedby="own-hint" />
-                <p id="own-hint" class="hint">{ said::FIELD_HINT }</p>
+                <p id="own-hint" class="hint">{ key_words::FIELD_HINT }</p>
             </div>
             <div class="tools">
-                <button type="button" onclick={on_paste}>{ said::USE }</button>
+                <button type="button" onclick={on_paste}>{ key_words::USE }</button>
                 <label class="button file">
-                    <span>{ said::OPEN }</span>
+                    <span>{ key_words::OPEN }</span>
                     <input type="file" accept=".csv,.tsv,.txt,.xlsx,text/*" onchange={on_open} />
                 </label>
             </div>
             { progress(&stage, reading) }
-            { hint(said::STAYS) }
+            { hint(key_words::STAYS) }
         </div>
     }
 }
@@ -133,7 +133,7 @@ pub fn OwnKeysField(props: &OwnKeysFieldProps) -> Html {
 fn progress(stage: &Stage, reading: Reading) -> Html {
     let (text, bar) = match stage {
         Stage::Idle => ("", nothing()),
-        Stage::Stopped => (said::STOPPED, nothing()),
+        Stage::Stopped => (key_words::STOPPED, nothing()),
         Stage::Failed(why) => (*why, nothing()),
         Stage::Asking(blob, doubt) => {
             let blob = blob.clone();
@@ -144,11 +144,11 @@ fn progress(stage: &Stage, reading: Reading) -> Html {
             let (max, value) = (n_bytes.to_string(), n_read.to_string());
             let bar = html! {
                 <span class="work">
-                    <progress {max} {value} aria-label={said::READING} />
+                    <progress {max} {value} aria-label={key_words::READING} />
                     <button type="button" {onclick}>{ words::CANCEL }</button>
                 </span>
             };
-            (said::READING, bar)
+            (key_words::READING, bar)
         }
     };
     html! { <div class="work"><span role="status">{ text }</span>{ bar }</div> }
@@ -168,7 +168,7 @@ impl Reading {
     fn begin(&self, blob: Option<Blob>, how: How) {
         let number = self.wanted.get().wrapping_add(1);
         self.wanted.set(number);
-        let Some(blob) = blob else { return self.stage.set(Stage::Failed(said::FAILED)) };
+        let Some(blob) = blob else { return self.stage.set(Stage::Failed(key_words::FAILED)) };
         let reading = self.clone();
         spawn_local(async move {
             let taken = reading.read(&blob, number, how).await;
@@ -176,7 +176,7 @@ impl Reading {
                 return;
             }
             match taken {
-                Ok(taken) if taken.own.keys.is_empty() => reading.stage.set(Stage::Failed(said::NOTHING)),
+                Ok(taken) if taken.own.keys.is_empty() => reading.stage.set(Stage::Failed(key_words::NOTHING)),
                 Ok(taken) => {
                     reading.stage.set(Stage::Idle);
                     reading.on_take.emit(taken);
@@ -203,7 +203,7 @@ impl Reading {
         let (mut n_read, mut told_ms) = (0, browser::clock_ms());
         while n_read < n_bytes {
             let end = (n_read + PIECE_BYTES).min(n_bytes);
-            let piece = browser::piece_of(blob, n_read, end).await.ok_or(Unread::Fault(said::FAILED))?;
+            let piece = browser::piece_of(blob, n_read, end).await.ok_or(Unread::Fault(key_words::FAILED))?;
             if self.wanted.get() != number {
                 break;
             }
@@ -283,7 +283,7 @@ pub fn account(own: &ImportedKeys, n_keys: usize) -> Html {
         <div>
             <p role="status">{ sentence(own, n_keys) }</p>
             if !own.bad.is_empty() {
-                { table(said::BAD, &head(&said::BAD_HEAD), own.bad.iter().map(bad_row).collect()) }
+                { table(key_words::BAD, &head(&key_words::BAD_HEAD), own.bad.iter().map(bad_row).collect()) }
                 if n_more > 0 {
                     <p class="hint">{ words::more_faults(n_more) }</p>
                 }
@@ -295,7 +295,7 @@ pub fn account(own: &ImportedKeys, n_keys: usize) -> Html {
 /// What was read: `1,200 keys from 1,204 rows of a table; 3 rows could not be used; 1 row repeated an earlier key.`
 pub fn sentence(own: &ImportedKeys, n_keys: usize) -> String {
     let format = match own.format {
-        None => return said::NOTHING.to_owned(),
+        None => return key_words::NOTHING.to_owned(),
         Some(Format::Lines) => "one per line",
         Some(Format::Table) => "a table without a header",
         Some(Format::TableWithHeader) => "a table with a header",
@@ -344,6 +344,6 @@ mod tests {
             "1 key from 3 rows (a table with a header); 2 rows could not be used.",
         );
         check("ann,5\n", "1 key from 1 row (a table without a header).");
-        check(" \n", said::NOTHING);
+        check(" \n", key_words::NOTHING);
     }
 }

@@ -31,7 +31,7 @@ pub fn PageFrame(props: &PageFrameProps) -> Html {
             let listener = web_sys::window().map(|window| {
                 EventListener::new(&window, "message", move |event| {
                     let Some(frame) = frame.cast::<Element>() else { return };
-                    if let Some((kind, data)) = said(event, &frame)
+                    if let Some((kind, data)) = message_of(event, &frame)
                         && kind == "height"
                     {
                         resize(&frame, &data, least);
@@ -51,7 +51,7 @@ pub fn get(of: &JsValue, key: &str) -> Option<JsValue> {
 }
 
 /// What this frame says, if the message is one of its own: its kind, and all of it.
-pub fn said(event: &Event, frame: &Element) -> Option<(String, JsValue)> {
+pub fn message_of(event: &Event, frame: &Element) -> Option<(String, JsValue)> {
     let target = get(frame.as_ref(), "contentWindow").filter(JsValue::is_object)?;
     let data = get(event.as_ref(), "data").filter(JsValue::is_object)?;
     if !Object::is(&get(event.as_ref(), "source")?, &target) || get(&data, "faultline")?.as_f64() != Some(VERSION) {

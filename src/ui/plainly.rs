@@ -61,7 +61,7 @@ const PHRASES: &[(&str, &str)] = &[
 /// The event, with the names that servers and clients have in the picture.
 pub fn plainly(recording: &dyn Recording, event: &Event) -> String {
     match event.what {
-        EventKind::Sent(message) => return said(recording, message),
+        EventKind::Sent(message) => return message_sentence(recording, message),
         EventKind::Step(step) => return done(&recording.steps()[usize::from(step)].deed),
         EventKind::Leads { replica, .. } => return format!("{} leads from now on", called(Endpoint::Replica(replica))),
         _ => {}
@@ -80,7 +80,7 @@ pub fn plainly(recording: &dyn Recording, event: &Event) -> String {
 }
 
 /// What one server tells another, and why it does not hear it.
-fn said(recording: &dyn Recording, message: MessageId) -> String {
+fn message_sentence(recording: &dyn Recording, message: MessageId) -> String {
     let journey = recording.journey(message);
     let [from, to] = [journey.from, journey.to].map(called);
     let but = match journey.fate {
@@ -178,7 +178,7 @@ mod tests {
         let film = small_run().film();
         let recording = film.recording();
         let sentences: Vec<String> =
-            (1..recording.journeys().len()).map(|at| said(recording, MessageId(at as u32))).collect();
+            (1..recording.journeys().len()).map(|at| message_sentence(recording, MessageId(at as u32))).collect();
         expect_test::expect![[r#"
             A tells B: what is x?
             A tells C: what is x? – but the cable is cut

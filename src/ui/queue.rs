@@ -23,7 +23,7 @@ pub struct Queue<'a> {
     /// What Ana says, in two lines.
     pub says: (String, &'static str),
     /// What the run comes to, in a sentence.
-    pub said: String,
+    pub description: String,
     pub is_narrow: bool,
 }
 
@@ -49,7 +49,7 @@ fn label(of: &Queue, vm: &PictureVm) -> String {
     let n = of.setup.n_queues * of.setup.n_servers;
     let waiting = if vm.n_waiting == 1 { "1 request is" } else { "requests are" };
     let number = if vm.n_waiting == 1 { String::new() } else { format!("{} ", vm.n_waiting) };
-    format!("{} of {n} servers busy, {number}{waiting} waiting. {}", vm.n_served, of.said)
+    format!("{} of {n} servers busy, {number}{waiting} waiting. {}", vm.n_served, of.description)
 }
 
 fn card((at, card): (usize, &Card)) -> Html {

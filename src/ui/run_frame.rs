@@ -10,7 +10,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::page_frame::{VERSION, get, resize, said};
+use super::page_frame::{VERSION, get, message_of, resize};
 use crate::browser;
 use crate::content::{self, Predict};
 use crate::link;
@@ -110,7 +110,7 @@ fn outcome(report: &str, predict: &Predict) -> FrameOutcome {
 
 /// Takes a message: the report, if it is that of this frame. A frame that stands is asked for it.
 fn heard(event: &Event, frame: &Element) -> Option<String> {
-    let (kind, data) = said(event, frame)?;
+    let (kind, data) = message_of(event, frame)?;
     match kind.as_str() {
         "ready" => {
             let question = Object::new();

@@ -50,7 +50,7 @@ fn claims() -> Vec<Claim> {
         let steps = (1..).zip(&story.steps);
         steps.flat_map(move |(nth, step)| {
             let place = format!("{place}, step {nth}");
-            told(story.lab.get_ref(), step).map(move |evidence| (place.clone(), Some(evidence)))
+            claims_of(story.lab.get_ref(), step).map(move |evidence| (place.clone(), Some(evidence)))
         })
     });
     let figures = all_words().topics.iter().flat_map(|topic| {
@@ -89,7 +89,7 @@ fn stories() -> impl Iterator<Item = (String, &'static Story)> {
 
 /// What a step of a story claims, with its own value of its setting and each other that is said to be enough. A
 /// question claims nothing.
-fn told<'a>(lab: &'a str, step: &'a StoryStep) -> impl Iterator<Item = Evidence> + 'a {
+fn claims_of<'a>(lab: &'a str, step: &'a StoryStep) -> impl Iterator<Item = Evidence> + 'a {
     step.scenario.iter().flat_map(move |own| {
         let others = step.enough.iter().map(move |value| with(own, &step.control, Some(value)));
         std::iter::once(own.clone()).chain(others).map(move |scenario| claimed(lab, step, scenario))

@@ -23,8 +23,8 @@ pub fn index(content: &Content) -> String {
     table("CARD_IDS", "(&str, &[&str])", list(topics, card_ids));
     table("PILLARS", "Pillar", list(&content.pillars, pillar));
     table("PACKED", "(&str, &[u8])", list(&parts(&content.words()), packed));
-    table("LESSONS", "(&str, &str)", list(&lessons(content), |(lab, _)| told("lessons", lab)));
-    table("STORIES", "(&str, &str)", list(&stories(content), |(lab, _)| told("story", lab)));
+    table("LESSONS", "(&str, &str)", list(&lessons(content), |(lab, _)| included_words("lessons", lab)));
+    table("STORIES", "(&str, &str)", list(&stories(content), |(lab, _)| included_words("story", lab)));
     table("LABS", "Lab", list(&content.labs, |lab| format!("rows::{}", lab.id.get_ref().to_uppercase())));
     table("GUIDES", "Guide", list(&content.labs, |lab| format!("{:?}", lab.guide)));
     out + &lab_rows(&content.labs)
@@ -53,7 +53,7 @@ fn packed((name, _): &(String, Texts)) -> String {
 }
 
 /// The build step writes this file, too.
-fn told(prefix: &str, lab: &str) -> String {
+fn included_words(prefix: &str, lab: &str) -> String {
     format!("({lab:?}, include_str!(concat!(env!(\"OUT_DIR\"), \"/words/{prefix}-{lab}.txt\")))")
 }
 

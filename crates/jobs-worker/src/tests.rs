@@ -28,7 +28,7 @@ struct Thread {
     /// The number of the task that it works on.
     going: Option<String>,
     /// What is on its way to the page.
-    said: Vec<String>,
+    outbox: Vec<String>,
 }
 
 struct Wire(Rc<RefCell<Thread>>);
@@ -49,7 +49,7 @@ impl Line for Wire {
 impl Thread {
     fn say(&mut self, number: &str, report: &str) {
         self.going = matches!(Report::from_text(report), Report::Underway(_)).then(|| number.to_owned());
-        self.said.push(format!("{number}\n{report}"));
+        self.outbox.push(format!("{number}\n{report}"));
     }
 }
 
@@ -87,7 +87,7 @@ impl Browser {
             if !std::mem::replace(&mut thread.borrow_mut().is_ready, true) {
                 self.pool.hear_ready(number);
             }
-            let posted = std::mem::take(&mut thread.borrow_mut().said);
+            let posted = std::mem::take(&mut thread.borrow_mut().outbox);
             posted.iter().for_each(|posted| self.pool.hear(posted));
             let mut thread = thread.borrow_mut();
             if let Some(task) = thread.going.take() {

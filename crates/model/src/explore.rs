@@ -41,7 +41,7 @@ use crate::prng::{Fnv1a, stream};
 use crate::protocol::{Answer, Effect, Outbox, Protocol, Request};
 use crate::step::{Action, Ask, BadStep, Step, StepError};
 use crate::tick::Tick;
-use crate::trace::told;
+use crate::trace::reply_text;
 use crate::version::VersionVector;
 
 /// What may happen.
@@ -261,7 +261,7 @@ impl<P: Explorable> State<P> {
         match happened {
             Happened::Asked(op) => format!("{} (asks r{})", operation(op), operation(op).replica),
             Happened::Answered(op) => {
-                format!("{}: {}", operation(op), told(&operation(op).action, &operation(op).outcome))
+                format!("{}: {}", operation(op), reply_text(&operation(op).action, &operation(op).outcome))
             }
             Happened::Arrived(letter) => arrow(letter),
             Happened::ArrivedInVain(letter) => format!("{}, and the answer is lost", arrow(letter)),

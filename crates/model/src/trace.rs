@@ -206,7 +206,7 @@ impl<P: Protocol> Recording for Trace<P> {
     fn label(&self, message: MessageId) -> String {
         match &self.parcels[message.0 as usize] {
             Payload::Request(request) => request.action.about(request.key),
-            Payload::Answer(answer) => told(&self.operations[answer.op.0 as usize].action, &answer.outcome),
+            Payload::Answer(answer) => reply_text(&self.operations[answer.op.0 as usize].action, &answer.outcome),
             Payload::Peer(message) => message.to_string(),
             Payload::Copy(original) => format!("{} (copy)", self.label(*original)),
         }
@@ -245,7 +245,7 @@ pub fn sentence(trace: &dyn Recording, event: &Event, noted: &dyn Fn(u32) -> Str
         }
         EventKind::Returned(op) => {
             let operation = &trace.operations()[op.0 as usize];
-            format!("{operation}: {}", told(&operation.action, &operation.outcome))
+            format!("{operation}: {}", reply_text(&operation.action, &operation.outcome))
         }
         EventKind::Sent(message) => format!("{} ({})", arrow(message), ending(trace.journey(message))),
         EventKind::Delivered(message) => format!("{} arrives", arrow(message)),
@@ -271,7 +271,7 @@ pub fn fingerprint(trace: &dyn Recording) -> String {
         hash.word((journey.from.index() << 16 | journey.to.index() << 8 | journey.fate as usize) as u64);
     }
     for operation in trace.operations() {
-        hash.bytes(told(&operation.action, &operation.outcome).as_bytes());
+        hash.bytes(reply_text(&operation.action, &operation.outcome).as_bytes());
     }
     short_name(hash.mixed())
 }
@@ -321,7 +321,7 @@ impl EventKind {
 }
 
 /// What a client is told: `done`, or what it read.
-pub(crate) fn told(action: &Command, outcome: &Outcome) -> String {
+pub(crate) fn reply_text(action: &Command, outcome: &Outcome) -> String {
     match (action, outcome) {
         (Command::Read, _) => outcome.to_string(),
         (_, Outcome::Done(_)) => "done".into(),

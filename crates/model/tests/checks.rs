@@ -266,7 +266,7 @@ fn value(seen: &[Seen]) -> Option<Value> {
 }
 
 /// What the client was told, if it was answered.
-fn told(operation: &Operation) -> Option<Told> {
+fn reply_of(operation: &Operation) -> Option<Told> {
     match &operation.outcome {
         Outcome::Done(_) if matches!(operation.action, Command::Write(_)) => Some(Told::Nothing),
         Outcome::Done(seen) => Some(Told::Saw(value(seen))),
@@ -284,7 +284,7 @@ fn by_stateright(history: &[Operation]) -> bool {
             continue;
         }
         ends.push((operation.invoked, true, place));
-        ends.extend(operation.returned.filter(|_| told(operation).is_some()).map(|end| (end, false, place)));
+        ends.extend(operation.returned.filter(|_| reply_of(operation).is_some()).map(|end| (end, false, place)));
     }
     ends.sort();
     let mut n_given_up = [0; 8];
@@ -292,7 +292,7 @@ fn by_stateright(history: &[Operation]) -> bool {
         let operation = &history[place];
         let client = usize::from(operation.client);
         let thread = (client, n_given_up[client]);
-        match told(operation) {
+        match reply_of(operation) {
             Some(reply) if !is_begin => drop(tester.on_return(thread, reply).expect("it was invoked")),
             reply => {
                 tester.on_invoke(thread, operation.action.clone()).expect("the thread is free");
@@ -306,14 +306,14 @@ fn by_stateright(history: &[Operation]) -> bool {
 /// The verdict of `todc-utils`, on reads and writes.
 fn by_todc(history: &[Operation]) -> bool {
     let is_loose = |operation: &Operation| {
-        told(operation).is_none() && operation.action.is_write() && operation.outcome.may_have_effect()
+        reply_of(operation).is_none() && operation.action.is_write() && operation.outcome.may_have_effect()
     };
     let loose: Vec<OpId> = history.iter().filter(|operation| is_loose(operation)).map(|write| write.id).collect();
     (0..1u32 << loose.len()).any(|choice| {
         let is_chosen = |id: OpId| loose.iter().position(|other| *other == id).is_some_and(|at| choice >> at & 1 == 1);
         let mut ends = Vec::new();
         for (place, operation) in history.iter().enumerate() {
-            let end = match told(operation) {
+            let end = match reply_of(operation) {
                 Some(_) => operation.returned.expect("it was answered"),
                 None if is_chosen(operation.id) => Tick(u64::MAX),
                 None => continue,
@@ -338,9 +338,10 @@ fn is_legal(history: &[Operation], order: &[OpId]) -> bool {
     let all: Vec<&Operation> = order.iter().map(|id| &history[id.0 as usize]).collect();
     all.iter().enumerate().all(|(at, operation)| {
         let told_now = copy.invoke(&operation.action);
-        let is_right = told(operation).is_none_or(|reply| reply == told_now);
-        let was_over =
-            |later: &&Operation| told(later).is_some() && later.returned.is_some_and(|end| end <= operation.invoked);
+        let is_right = reply_of(operation).is_none_or(|reply| reply == told_now);
+        let was_over = |later: &&Operation| {
+            reply_of(later).is_some() && later.returned.is_some_and(|end| end <= operation.invoked)
+        };
         is_right && !all[at + 1..].iter().any(was_over)
     })
 }
@@ -355,7 +356,7 @@ fn compare(history: &[Operation], habits: Habits) -> Result<bool, TestCaseError>
     match search(&past, word("x")) {
         Search::Order(order) => {
             prop_assert!(expect, "ours finds an order");
-            let answered = history.iter().filter(|operation| told(operation).is_some());
+            let answered = history.iter().filter(|operation| reply_of(operation).is_some());
             prop_assert!(answered.clone().all(|operation| order.contains(&operation.id)));
             prop_assert!(is_legal(history, &order), "{:?}", order);
         }

@@ -19,8 +19,8 @@ fn run(scenario: &str) -> Left {
 
 /// The sentences on acknowledged writes that are gone at the end.
 fn lost(left: &Left) -> Vec<String> {
-    let operations = left.told.operations();
-    let verdict = acked_write_lost::judge(&Past::of(operations), &left.replicas, left.told.end());
+    let operations = left.recording.operations();
+    let verdict = acked_write_lost::judge(&Past::of(operations), &left.replicas, left.recording.end());
     verdict.violations.iter().map(|violation| violation.sentence(operations)).collect()
 }
 
@@ -41,7 +41,7 @@ fn two_sites(conflicts: &str) -> Left {
 #[test]
 fn a_write_waits_for_no_other_site() {
     let left = two_sites("lww");
-    let writes = left.told.operations().iter().filter(|operation| operation.action.is_write());
+    let writes = left.recording.operations().iter().filter(|operation| operation.action.is_write());
     let times: Vec<u64> = writes.map(|write| write.returned.expect("an answer").0 - write.invoked.0).collect();
     assert_eq!(times, [2_000; 8]);
 }
@@ -68,7 +68,7 @@ fn of_two_writes_at_once_the_check_finds_the_lost_one_too() {
          0 write c0 x=1
          0 write c1 x=2");
     assert_eq!(lost(&left), ["c0 write x=1 at 0 was done, and is lost: the replicas that are up hold 2"]);
-    assert!(converged::judge(&left.replicas, left.told.end()).holds());
+    assert!(converged::judge(&left.replicas, left.recording.end()).holds());
 }
 
 #[test]
@@ -106,7 +106,7 @@ fn a_key_that_is_written_at_one_site_has_no_conflict() {
          7..807/40 write c3 x
          0..800/40 write c1 y
          9..809/40 write c4 y");
-    let story = left.told.story();
+    let story = left.recording.story();
     assert!(story.contains(": after") && !story.contains("concurrent"), "{story}");
     assert_eq!(lost(&left), [""; 0]);
 }

@@ -176,19 +176,19 @@ proptest! {
     #[test]
     fn messages_are_conserved_clients_wait_and_the_dead_rest(scenario in chance::any()) {
         let ran = run(&scenario);
-        assert_conserved(&*ran.told);
-        assert_sessions(&*ran.told);
-        assert_the_dead_rest(&*ran.told);
-        let events = ran.told.events();
+        assert_conserved(&*ran.recording);
+        assert_sessions(&*ran.recording);
+        assert_the_dead_rest(&*ran.recording);
+        let events = ran.recording.events();
         assert!(events.is_sorted_by_key(|event| event.at));
-        assert!(events.last().is_none_or(|last| last.at <= ran.told.end()));
+        assert!(events.last().is_none_or(|last| last.at <= ran.recording.end()));
     }
 
     #[test]
     fn a_replay_is_the_same_run(scenario in chance::any()) {
         let (one, other) = (run(&scenario), run(&scenario));
-        assert_eq!(one.told.fingerprint(), other.told.fingerprint());
-        assert_eq!(one.told.story(), other.told.story());
+        assert_eq!(one.recording.fingerprint(), other.recording.fingerprint());
+        assert_eq!(one.recording.story(), other.recording.story());
         assert_eq!(one.replicas, other.replicas);
     }
 
@@ -196,13 +196,13 @@ proptest! {
     fn a_run_that_stops_at_a_time_is_the_beginning_of_the_whole(scenario in chance::any(), until in 0u64..150_000) {
         let until = Tick(until);
         let (whole, beginning) = (run(&scenario), part(&scenario, Part::Until(until)));
-        assert_eq!(beginning.told.events(), events_until(&*whole.told, until));
-        assert!(beginning.told.end() <= until);
-        assert_conserved(&*beginning.told);
-        assert_sessions(&*beginning.told);
+        assert_eq!(beginning.recording.events(), events_until(&*whole.recording, until));
+        assert!(beginning.recording.end() <= until);
+        assert_conserved(&*beginning.recording);
+        assert_sessions(&*beginning.recording);
         let resting = part(&scenario, Part::Resting(until));
-        assert_eq!(resting.told.story(), whole.told.story());
-        assert_eq!(resting.told.end(), whole.told.end());
+        assert_eq!(resting.recording.story(), whole.recording.story());
+        assert_eq!(resting.recording.end(), whole.recording.end());
         assert_eq!(resting.replicas, whole.replicas);
     }
 
@@ -215,12 +215,12 @@ proptest! {
         let before = |recording: &dyn Recording| {
             recording.events().iter().filter(|event| event.at < at).copied().collect::<Vec<Event>>()
         };
-        assert_eq!(before(&*run(&scenario).told), before(&*run(&longer).told));
+        assert_eq!(before(&*run(&scenario).recording), before(&*run(&longer).recording));
     }
 
     #[test]
     fn when_all_is_mended_everything_ends(scenario in chance::any()) {
-        let recording = run(&then(&scenario, MENDED)).told;
+        let recording = run(&then(&scenario, MENDED)).recording;
         assert!(!recording.is_cut_short());
         assert!(recording.journeys().iter().all(|journey| journey.fate != Fate::Underway));
         assert!(recording.operations().iter().all(|operation| operation.outcome != Outcome::Pending));
@@ -235,7 +235,7 @@ proptest! {
         chance::calm(),
         Kind::Harmless,
     )) {
-        let recording = run(&then(&scenario, &["81 release"])).told;
+        let recording = run(&then(&scenario, &["81 release"])).recording;
         // A ping may still be on its way when everything else has ended.
         let is_kept = |journey: &Journey| journey.fate == Fate::Delivered || journey.due > recording.end();
         assert!(recording.journeys().iter().all(is_kept));
@@ -246,7 +246,7 @@ proptest! {
         scenario.network = scenario.network.replace("fifo=off", "fifo=on");
         let has_own_order = |step: &String| ["duplicate", "hold m", "release m"].iter().any(|deed| step.contains(deed));
         scenario.steps.retain(|step| !has_own_order(step));
-        let recording = run(&scenario).told;
+        let recording = run(&scenario).recording;
         let n_replicas = usize::from(recording.n_replicas());
         for ((from, to), order) in arrivals(&*recording) {
             // Only between replicas: a client has one message under way.
@@ -263,13 +263,13 @@ proptest! {
         let (first, _) = &left.replicas[0];
         for (held, is_up) in &left.replicas {
             assert!(is_up);
-            assert_eq!(held, first, "{}\n{}", scenario.text(), left.told.story());
+            assert_eq!(held, first, "{}\n{}", scenario.text(), left.recording.story());
         }
-        let operations = left.told.operations();
+        let operations = left.recording.operations();
         let is_known = |operation: &Operation| !operation.action.is_write() || operation.outcome.is_answer();
         if operations.iter().all(is_known) && !scenario.protocol.contains("conflicts=lww") {
-            let verdict = acked_write_lost::judge(&Past::of(operations), &left.replicas, left.told.end());
-            assert!(verdict.holds(), "{}\n{:?}\n{}", scenario.text(), verdict, left.told.story());
+            let verdict = acked_write_lost::judge(&Past::of(operations), &left.replicas, left.recording.end());
+            assert!(verdict.holds(), "{}\n{:?}\n{}", scenario.text(), verdict, left.recording.story());
         }
     }
 
@@ -287,16 +287,16 @@ proptest! {
                 Command::Increment(amount) if is_counted(&operation.outcome) => i64::from(amount),
                 _ => 0,
             };
-            left.told.operations().iter().map(amount).sum()
+            left.recording.operations().iter().map(amount).sum()
         };
         let (least, most) = (sum(&Outcome::is_done), sum(&Outcome::may_have_effect));
         let count = Value::number(left.replicas[0].0.first().map(|holding| &holding.value));
-        assert!((least..=most).contains(&count), "{least}..{most}: {}\n{}", scenario.text(), left.told.story());
+        assert!((least..=most).contains(&count), "{least}..{most}: {}\n{}", scenario.text(), left.recording.story());
     }
 
     #[test]
     fn consensus_is_linearizable(scenario in chances(chance::consensus(), chance::network(), Kind::Any)) {
-        let recording = run(&scenario).told;
+        let recording = run(&scenario).recording;
         assert!(is_linearizable(recording.operations()), "{}\n{}", scenario.text(), recording.story());
         let verdict = linearizable::judge(&Past::of(recording.operations()));
         assert!(verdict.holds(), "{}\n{:?}", scenario.text(), verdict);
@@ -306,7 +306,7 @@ proptest! {
     fn raft_is_linearizable_and_no_term_has_two_leaders(
         scenario in chances(chance::raft(), chance::network(), Kind::Any),
     ) {
-        let recording = run(&scenario).told;
+        let recording = run(&scenario).recording;
         assert!(is_linearizable(recording.operations()), "{}\n{}", scenario.text(), recording.story());
         let mut terms: Vec<u16> = reigns(&*recording).iter().map(|reign| reign.term).collect();
         terms.sort();
@@ -346,7 +346,7 @@ fn a_link_cut_one_way_loses_that_way_only() {
         network: "clients=2".into(),
         steps: vec!["0 partition r0 > r1 r2".into(), "1 write c0 r0 x".into(), "1 write c1 r1 x".into()],
     };
-    let recording = run(&scenario).told;
+    let recording = run(&scenario).recording;
     let (r0, others) = (Endpoint::Replica(0), [Endpoint::Replica(1), Endpoint::Replica(2)]);
     let fates = |from: &[Endpoint], to: &[Endpoint]| -> Vec<Fate> {
         let is_on =
@@ -364,7 +364,7 @@ fn a_link_that_copies_everything_delivers_everything_twice() {
         network: "clients=1 dup=100%".into(),
         steps: vec!["1 write c0 r0 x".into()],
     };
-    let recording = run(&scenario).told;
+    let recording = run(&scenario).recording;
     let labels: Vec<String> = (0..recording.journeys().len()).map(|id| recording.label(MessageId(id as u32))).collect();
     let count = |label: &str| labels.iter().filter(|known| *known == label).count();
     assert_eq!([count("Store x=0"), count("Store x=0 (copy)")], [2, 2]);
@@ -386,7 +386,7 @@ fn a_crash_forgets_what_was_coordinated_and_every_timer() {
             "7 release".into(),
         ],
     };
-    let recording = run(&scenario).told;
+    let recording = run(&scenario).recording;
     assert!(recording.story().contains("prepares ballot"));
     assert!(!recording.story().contains("gives up on"), "the timer went with the crash");
     assert!(!recording.story().contains("proposes"), "promises that come back find nobody who counts them");
@@ -401,7 +401,7 @@ fn a_timer_that_goes_on_for_ever_goes_on_once_after_a_restart() {
             network: "clients=1 settle=300".into(),
             steps: steps.iter().map(|step| (*step).to_owned()).collect(),
         };
-        let recording = run(&scenario).told;
+        let recording = run(&scenario).recording;
         let is_digest = |id: &usize| {
             recording.journeys()[*id].from == Endpoint::Replica(0)
                 && recording.label(MessageId(*id as u32)).starts_with("Digest")
@@ -419,7 +419,7 @@ fn a_release_lets_through_what_waits_before_what_arrives_at_that_moment() {
         network: "clients=2 fifo=on latency=1ms".into(),
         steps: ["0 hold r0 > r1", "0 write c0 r0 x", "2 write c1 r0 x", "4 release"].map(str::to_owned).into(),
     };
-    let recording = run(&scenario).told;
+    let recording = run(&scenario).recording;
     let order = &arrivals(&*recording)[&(Endpoint::Replica(0).index(), Endpoint::Replica(1).index())];
     let dues: Vec<u64> = order.iter().map(|message| recording.journey(*message).due.0).collect();
     assert_eq!(dues, [2_000, 4_000]);
@@ -429,5 +429,5 @@ fn a_release_lets_through_what_waits_before_what_arrives_at_that_moment() {
 fn a_run_that_outlasts_its_limit_says_so() {
     let queue_of_500 = "consensus n=3 timeout=10\nnetwork patience=10000\n0 crash r0\n0..499/1 read c0 r0 x";
     let (cluster, setup) = parse(queue_of_500);
-    assert!(cluster.ask(&setup, &Part::Whole).told.is_cut_short());
+    assert!(cluster.ask(&setup, &Part::Whole).recording.is_cut_short());
 }

@@ -49,7 +49,7 @@ fn histories<P: Explorable>(protocol: &P, scope: &Scope, check: impl Fn(&State<P
 /// In all states of consensus: no two values under one ballot, and a history that one copy could have given.
 fn check_consensus(scope: &Scope) {
     for history in histories(&CONSENSUS, scope, assert_one_value_a_ballot) {
-        assert!(is_linearizable(&history), "{}", told(&history));
+        assert!(is_linearizable(&history), "{}", history_text(&history));
     }
 }
 
@@ -78,17 +78,17 @@ fn check_multi_leader(protocol: &MultiLeader, scope: &Scope) -> usize {
         }
         let held: Vec<_> = state.replicas().map(|replica| (protocol.holdings(replica), true)).collect();
         let is_same = held.iter().all(|(holdings, _)| *holdings == held[0].0);
-        assert!(is_same, "{protocol:?}: {held:?}\n{}", told(state.history()));
+        assert!(is_same, "{protocol:?}: {held:?}\n{}", history_text(state.history()));
         if protocol.conflicts != Conflicts::LastWriteWins {
             let verdict = acked_write_lost::judge(&Past::of(state.history()), &held, Tick::ZERO);
-            assert!(verdict.holds(), "{protocol:?}: {verdict:?}\n{}", told(state.history()));
+            assert!(verdict.holds(), "{protocol:?}: {verdict:?}\n{}", history_text(state.history()));
         }
         n_forked.set(n_forked.get() + usize::from(held[0].0.len() > 1));
     });
     n_forked.get()
 }
 
-fn told(history: &[Operation]) -> String {
+fn history_text(history: &[Operation]) -> String {
     let line = |operation: &Operation| {
         format!("{:?}–{:?} {operation}: {}\n", operation.invoked, operation.returned, operation.outcome)
     };

@@ -14,7 +14,7 @@ const CALLS_AND_IDS: LogKind = LogKind::Statement(Substitutes::CallsAndIds);
 
 /// The log, the leader's table, and where the one follower differs.
 fn check(script: &str, kind: LogKind, expect: Expect) {
-    expect.assert_eq(&told(&go(script, Setting { n_followers: 1, ..Setting::new(kind, 7) })));
+    expect.assert_eq(&replay_text(&go(script, Setting { n_followers: 1, ..Setting::new(kind, 7) })));
 }
 
 fn go(script: &str, setting: Setting) -> ReplayOutcome {
@@ -22,7 +22,7 @@ fn go(script: &str, setting: Setting) -> ReplayOutcome {
     run(&script, &setting)
 }
 
-fn told(outcome: &ReplayOutcome) -> String {
+fn replay_text(outcome: &ReplayOutcome) -> String {
     let mut text = String::new();
     for line in &outcome.log {
         let transaction = line.transaction.map_or(String::new(), |number| format!("T{number} "));
@@ -257,7 +257,7 @@ fn only_the_write_ahead_log_needs_the_same_storage() {
         leader 1 author=ann likes=5 at=0
         r1     row 1 id: nothing instead of 1 [Format]
     "#]]
-    .assert_eq(&told(&refused));
+    .assert_eq(&replay_text(&refused));
     for kind in [STATEMENT, LogKind::Row] {
         assert!(!other(kind).is_unreadable && other(kind).differences.is_empty(), "{kind:?}");
     }

@@ -8,14 +8,14 @@ use faultline_model::trace::Recording;
 
 use crate::support::{Part, parse};
 
-fn told(text: &str) -> Box<dyn Recording> {
+fn recording_of(text: &str) -> Box<dyn Recording> {
     let (cluster, setup) = parse(text);
-    cluster.ask(&setup, &Part::Whole).told
+    cluster.ask(&setup, &Part::Whole).recording
 }
 
 /// When each operation was invoked and answered, and whom its client asked.
 fn check_asked(text: &str, expect: Expect) {
-    let recording = told(text);
+    let recording = recording_of(text);
     let line = |operation: &faultline_model::history::Operation| {
         let returned = operation.returned.map(ms).unwrap_or_default();
         format!("{}–{returned} {operation}: r{}\n", ms(operation.invoked), operation.replica)
@@ -25,7 +25,7 @@ fn check_asked(text: &str, expect: Expect) {
 
 /// The reigns of a run, and how long nobody led.
 fn check_led(text: &str, expect: Expect) {
-    let recording = told(text);
+    let recording = recording_of(text);
     let line = |Reign { replica, term, from, to }: &Reign| {
         format!("r{replica} in term {term}: {}–{}\n", ms(*from), to.map(ms).unwrap_or_default())
     };
@@ -199,7 +199,7 @@ fn while_two_lead_nobody_is_missed() {
 /// How long no leader reached so many replicas, itself included, up to 100 ms.
 #[track_caller]
 fn check_able(steps: &str, expect: [u64; 3]) {
-    let recording = told(&format!("single-leader n=3\nnetwork patience=10\n{steps}\n90 read c0 x"));
+    let recording = recording_of(&format!("single-leader n=3\nnetwork patience=10\n{steps}\n90 read c0 x"));
     let without = [1, 2, 3].map(|n_needed| without_able_leader(&*recording, n_needed, Tick(100_000)));
     assert_eq!(without, expect.map(|ms| Tick(ms * 1_000)), "{steps}");
 }

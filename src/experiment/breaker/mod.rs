@@ -17,7 +17,7 @@ use faultline_model::counterexample::length;
 use yew::prelude::*;
 
 pub use self::search::search;
-pub use self::words::told;
+pub use self::words::run_sentences;
 use super::scene::{Scene, System};
 use super::script::Scripted;
 use super::stage::{ranked, verdict_lines};

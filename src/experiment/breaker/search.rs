@@ -98,7 +98,7 @@ where
                     on_found.emit(found.clone());
                 })
             };
-            told(&found, *is_told, on_play)
+            found_run(&found, *is_told, on_play)
         }
         None if is_in_vain && *n_steps == N_STEPS_AT_ONCE || *n_steps > N_STEPS_AT_ONCE => {
             let n_steps = n_steps.clone();
@@ -111,7 +111,7 @@ where
         }
         None => html! {},
     };
-    let conclusion = answer.map(|answer| said(property, &answer, *own, *is_told)).unwrap_or_default();
+    let conclusion = answer.map(|answer| answer_sentence(property, &answer, *own, *is_told)).unwrap_or_default();
     let beside = if *is_told && own.is_some() { beside.clone() } else { String::new() };
     html! {
         <section class="found-run" aria-label={words::SHORTEST}>
@@ -123,7 +123,7 @@ where
 }
 
 /// What came of the search, beside the reader's own run while that is still on the page.
-fn said(property: Property, answer: &Answer, own: Option<(usize, usize)>, is_told: bool) -> String {
+fn answer_sentence(property: Property, answer: &Answer, own: Option<(usize, usize)>, is_told: bool) -> String {
     let own = own.filter(|_| !is_told);
     match &answer.found {
         Some(found) => {
@@ -142,7 +142,7 @@ fn said(property: Property, answer: &Answer, own: Option<(usize, usize)>, is_tol
 }
 
 /// The run that was found: in sentences, once it may be told, and the button that plays it.
-fn told(found: &Counterexample, is_told: bool, on_play: Callback<MouseEvent>) -> Html {
+fn found_run(found: &Counterexample, is_told: bool, on_play: Callback<MouseEvent>) -> Html {
     let lines = words::story(found).into_iter().map(|line| html! { <li>{ changing(line) }</li> });
     html! {
         <>

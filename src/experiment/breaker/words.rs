@@ -42,12 +42,12 @@ pub fn goal(broken: Property) -> String {
 
 /// How long the reader's own run is.
 pub fn own(length: (usize, usize)) -> String {
-    format!("This run takes {}.", said(length))
+    format!("This run takes {}.", length_text(length))
 }
 
 /// What was found. In long runs all messages are on time.
 pub fn found(of: Property, found: &Counterexample, Answer { scope, n_runs, .. }: &Answer) -> String {
-    let (steps, tried) = (said(found.length()), runs(*n_runs));
+    let (steps, tried) = (length_text(found.length()), runs(*n_runs));
     let on_time = if scope.n_long > 0 { " With late messages, fewer steps might be enough." } else { "" };
     format!("“{}” breaks in {steps}. We tried {tried}, the shortest first.{on_time}", property(of))
 }
@@ -93,7 +93,7 @@ pub fn excluded(of: Property, Answer { scope, n_runs, .. }: &Answer) -> String {
 }
 
 /// Steps and late messages.
-fn said((n_steps, n_late): (usize, usize)) -> String {
+fn length_text((n_steps, n_late): (usize, usize)) -> String {
     match n_late {
         0 => counted(n_steps, "step"),
         _ => format!("{} and {}", counted(n_steps, "step"), counted(n_late, "late message")),
@@ -107,11 +107,11 @@ fn runs(n: u32) -> String {
 
 /// The story in sentences.
 pub fn story(found: &Counterexample) -> Vec<String> {
-    told(&found.steps, &found.operations, &found.late)
+    run_sentences(&found.steps, &found.operations, &found.late)
 }
 
 /// Any run in sentences: its steps, what people asked, and from whom to whom each message goes that a step holds up.
-pub fn told(steps: &[Step], operations: &[Operation], late: &[(Endpoint, Endpoint)]) -> Vec<String> {
+pub fn run_sentences(steps: &[Step], operations: &[Operation], late: &[(Endpoint, Endpoint)]) -> Vec<String> {
     let (mut operations, mut late) = (operations.iter(), late.iter());
     let sentence = |step: &Step| match &step.deed {
         Action::Ask(_) => operations.next().map(asked),

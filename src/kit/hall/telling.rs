@@ -69,7 +69,7 @@ enum RunState {
 
 /// The parts of the screen.
 struct Screen {
-    said: Html,
+    headline: Html,
     /// What stands beside the picture.
     beside: Html,
     class: &'static str,
@@ -95,7 +95,7 @@ impl Telling {
 
     fn question(&self, at: usize) -> Screen {
         Screen {
-            said: said(self.steps[at].say),
+            headline: headline(self.steps[at].say),
             beside: self.choices(at, true, false),
             // Without a playhead the picture of a question from the list shows its answer.
             class: if at == 0 && self.playhead.is_none() { "hall asks unseen" } else { "hall asks" },
@@ -118,7 +118,7 @@ impl Telling {
             RunState::IsOver => self.after_the_last(step),
         };
         Screen {
-            said: said(text),
+            headline: headline(text),
             beside: question.map_or_else(nothing, |question| self.choices(question, false, is_over)),
             class: "hall",
             next,
@@ -140,7 +140,7 @@ impl Telling {
         // Until its lessons are there, nobody knows whether this is the name of one.
         let shown = if content::lessons(self.lab).is_some() { shown } else { present::ON.to_owned() };
         Screen {
-            said: challenge.map_or_else(|| self.own_question(&shown), |challenge| said(challenge.goal)),
+            headline: challenge.map_or_else(|| self.own_question(&shown), |challenge| headline(challenge.goal)),
             beside: nothing(),
             class: "hall own",
             next,
@@ -266,7 +266,7 @@ impl Telling {
         let is_last = name.is_empty();
         html! {
             <section class={classes!("story", screen.class, self.has_marks.then_some("has-control"))} aria-label="Story">
-                <div class="say" aria-live="polite">{ screen.said }</div>
+                <div class="say" aria-live="polite">{ screen.headline }</div>
                 <div class="votes">{ screen.beside }</div>
                 <div class="hall-bar">
                     <p class="story-moves">
@@ -288,7 +288,7 @@ impl Telling {
 }
 
 /// What stands large on the screen.
-fn said(text: &'static str) -> Html {
+fn headline(text: &'static str) -> Html {
     html! { <p class={size(text)}>{ changing(text) }</p> }
 }
 

@@ -39,7 +39,7 @@ impl Drawing {
         let Layout { width, height, is_tall, .. } = *self.layout;
         let moment = moment(&self.settings, &self.outcome, at);
         html! {
-            <svg class="people-picture alarm-picture" role="img" aria-label={moment.said.clone()}
+            <svg class="people-picture alarm-picture" role="img" aria-label={moment.description.clone()}
                 viewBox={format!("0 0 {width} {height}")}>
                 { ana(is_tall, moment.mood, moment.says.map(AttrValue::from)) }
                 { self.phone(moment.mood) }
@@ -97,7 +97,7 @@ impl Drawing {
     }
 
     fn ben(&self, moment: &Moment) -> Html {
-        let Layout { ben: [x, y], told, is_tall, .. } = *self.layout;
+        let Layout { ben: [x, y], answer_at, is_tall, .. } = *self.layout;
         let ((mood, answer), lines_of) =
             (moment.answer, |answer: &'static str| [AttrValue::from(answer), AttrValue::default()]);
         let (scale, size, speaker) = match is_tall {
@@ -107,7 +107,7 @@ impl Drawing {
         html! {
             <>
                 { person(1, [x, y], scale, mood) }
-                { says(told, size, speaker, mood, if is_tall { 14 } else { 20 }, lines_of(answer)) }
+                { says(answer_at, size, speaker, mood, if is_tall { 14 } else { 20 }, lines_of(answer)) }
                 { text("", [x, y + 74], 20, if is_tall { "" } else { words::BEN }) }
             </>
         }

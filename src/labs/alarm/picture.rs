@@ -23,7 +23,7 @@ pub struct Layout {
     pub pitch: i32,
     /// Ben, who asks, and what he is told.
     pub ben: [i32; 2],
-    pub told: [i32; 2],
+    pub answer_at: [i32; 2],
     /// The chart: left, right, top, bottom.
     pub chart: [i32; 4],
     pub is_tall: bool,
@@ -36,7 +36,7 @@ pub const WIDE: Layout = Layout {
     rules: [436, 92],
     pitch: 58,
     ben: [800, 182],
-    told: [800, 78],
+    answer_at: [800, 78],
     chart: [104, 868, 300, 456],
     is_tall: false,
 };
@@ -48,7 +48,7 @@ pub const TALL: Layout = Layout {
     rules: [134, 126],
     pitch: 40,
     ben: [262, 50],
-    told: [340, 37],
+    answer_at: [340, 37],
     chart: [62, 374, 254, 342],
     is_tall: true,
 };
@@ -77,7 +77,7 @@ pub struct Moment {
     /// What Ana says.
     pub says: [&'static str; 2],
     /// All of it in sentences.
-    pub said: String,
+    pub description: String,
 }
 
 /// The run at a moment.
@@ -106,7 +106,7 @@ pub fn moment(settings: &Settings, outcome: &AlarmOutcome, at: Tick) -> Moment {
         _ => (Mood::Good, words::WORKS),
     };
     let description = words::moment(at, failing_ppm, left_permille, is_called, &watches);
-    Moment { said: description, left_permille, watches, answer, mood, says }
+    Moment { description, left_permille, watches, answer, mood, says }
 }
 
 /// From so many failures in a million on, a request is expected to fail.

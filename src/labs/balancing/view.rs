@@ -84,7 +84,7 @@ pub fn drawn(side: &Side, at: Tick, timeout: Tick, is_narrow: bool) -> Html {
         promise: timeout,
         mood: if is_good { Mood::Good } else { Mood::Bad },
         says: words::ana(side, is_good),
-        said: words::outcome(side).join(" "),
+        description: words::outcome(side).join(" "),
         is_narrow,
     })
 }

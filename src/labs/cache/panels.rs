@@ -42,7 +42,7 @@ fn curves(config: &CacheConfig, counted: &[Counted], of: &CacheVisit) -> Html {
     };
     let to = f64::from(config.n_keys);
     chart(&Chart {
-        said: words::SIZES_SAID.to_owned(),
+        description: words::SIZES_SAID.to_owned(),
         x: Axis { label: words::SIZES_X.to_owned(), from: (to / 100.0).max(1.0), to, is_log: true, decimals: 0 },
         y: Axis { label: words::SIZES_Y.to_owned(), from: 0.0, to: 100.0, is_log: false, decimals: 1 },
         series: compared(config.rule).into_iter().zip(counted.chunks(SIZES_PERCENT.len())).map(line).collect(),
@@ -84,7 +84,7 @@ fn queue(config: &CacheConfig, run: &MorningOutcome, is_narrow: bool) -> Html {
     let highest = points.iter().fold(2.0, |most: f64, (_, wait)| most.max(*wait));
     let patience = PATIENCE_US as f64 / 1e6;
     chart(&Chart {
-        said: words::queue_said(config, run),
+        description: words::queue_said(config, run),
         x: Axis { label: words::QUEUE_X.to_owned(), from: 0.0, to: END_S.into(), is_log: false, decimals: 0 },
         y: Axis { label: words::QUEUE_Y.to_owned(), from: 0.0, to: highest, is_log: false, decimals: 1 },
         series: vec![

@@ -321,7 +321,7 @@ impl Told {
             wait: None,
             gone: None,
             has_refusal: !refused.is_empty(),
-            said: format!("Month {number}: {name} paid out {paid}{away}"),
+            caption: format!("Month {number}: {name} paid out {paid}{away}"),
         };
         let why = match (feeling, refused.is_empty()) {
             (Feeling::Wronged, _) => {

@@ -13,7 +13,7 @@ use super::words;
 use crate::experiment::kinds::{CONSENSUS, LEADERLESS};
 use crate::experiment::scene::{Scene, System, Visit, end, films, still_pictures, use_run, use_scene};
 use crate::experiment::script::Scripted;
-use crate::experiment::words::{self as said, holding};
+use crate::experiment::words::{self as shared_words, holding};
 use crate::kit::fields::fields;
 use crate::kit::frame::Page;
 use crate::kit::later::{later, use_later};
@@ -52,7 +52,7 @@ fn Staged(Visit { session }: &Visit<CapConfig>) -> Html {
     let pictures = html! { <>{ pictures(&scene, &run, deeds.of(&scene)) }{ scores }</> };
     scene.view(Page {
         class: "simulated cap side-by-side",
-        names: [words::STAGE, said::BESIDE],
+        names: [words::STAGE, shared_words::BESIDE],
         stage: pictures,
         controls: chosen,
         below: drawers.of(&scene),

@@ -192,7 +192,7 @@ fn rounds(row: u8, people: &People) -> Vec<(Felt, String)> {
             wait: Some(wait),
             gone: None,
             has_refusal: false,
-            said: why.trim_end_matches('.').to_owned(),
+            caption: why.trim_end_matches('.').to_owned(),
         };
         all.push((felt, why));
     }

@@ -173,7 +173,7 @@ mod tests {
     use crate::kit::setting::Config;
 
     /// What everybody says at the end of a run, a line for each family.
-    fn said(query: &str) -> Vec<String> {
+    fn last_words(query: &str) -> Vec<String> {
         let config = FamiliesConfig::from_query(&crate::link::from_readable(query)).0;
         let systems = FamiliesRun::of(&config).systems(&config);
         let line = |system: &System| {
@@ -195,12 +195,12 @@ mod tests {
             "2 ms x=2 is lost; -; 2 ms Saved x=3",
             "84 ms x=2 is lost; -; 84 ms Saved x=3",
         ];
-        assert_eq!(said("do=0 write c0 x=2;0 write c2 x=3"), expected);
+        assert_eq!(last_words("do=0 write c0 x=2;0 write c2 x=3"), expected);
     }
 
     #[test]
     fn without_its_leader_a_cluster_answers_nobody() {
         let expected = ["-; 490 ms No answer; 490 ms No answer", "-; 2 ms Saved x=2; 2 ms Saved y=3"];
-        assert_eq!(said("do=0 crash r0;10 write c1 x=2;10 write c2 y=3")[..2], expected);
+        assert_eq!(last_words("do=0 crash r0;10 write c1 x=2;10 write c2 y=3")[..2], expected);
     }
 }

@@ -170,14 +170,14 @@ mod tests {
 
     const SILENT: Settings = Settings { n_pods: 9, end_s: 480, ..Settings::DEFAULT };
 
-    fn said(settings: &Settings, layout: &Layout) -> Vec<String> {
+    fn bar_labels(settings: &Settings, layout: &Layout) -> Vec<String> {
         curves(settings, &run(settings), layout).bars.into_iter().map(|(.., label)| label).collect()
     }
 
     #[test]
     fn the_chart_says_what_kubernetes_waits_for() {
-        assert_eq!(said(&SILENT, &WIDE), ["55\u{a0}s", "waits 5 minutes before it makes new pods", "+3"]);
-        assert_eq!(said(&SILENT, &TALL), ["55\u{a0}s", "waits 5 minutes", ""]);
+        assert_eq!(bar_labels(&SILENT, &WIDE), ["55\u{a0}s", "waits 5 minutes before it makes new pods", "+3"]);
+        assert_eq!(bar_labels(&SILENT, &TALL), ["55\u{a0}s", "waits 5 minutes", ""]);
         let busy = Settings { busy_permille: 800, ..SILENT };
         let notes = curves(&busy, &run(&busy), &WIDE).notes;
         assert_eq!(notes.iter().map(|(note, _)| note.as_str()).collect::<Vec<_>>(), ["1 in 3 fails", "1 in 6 fails"]);

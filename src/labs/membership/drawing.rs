@@ -116,7 +116,7 @@ pub fn picture(moment: &Moment, is_tall: bool, desk: &Desk) -> Html {
             { cracks(&plan, moment) }
             { flags(&plan, moment) }
             { for (0..n).map(|at| server(&plan, moment, at, desk)) }
-            { told(&plan, moment) }
+            { death_count(&plan, moment) }
             { legend(&plan) }
             <g class="links"><path class="drawn" d={drawn} /></g>
         </svg>
@@ -195,7 +195,7 @@ fn server(plan: &Plan, moment: &Moment, at: usize, desk: &Desk) -> Html {
 }
 
 /// How many take a server for dead, in the middle; and what that server says to it, if it lives.
-fn told(plan: &Plan, moment: &Moment) -> Html {
+fn death_count(plan: &Plan, moment: &Moment) -> Html {
     let is_dead = |belief: &State| *belief == State::Dead;
     let doubted = |about: &usize| moment.believed(*about).filter(is_dead).count();
     let Some(about) = (0..moment.n).max_by_key(|about| (doubted(about), moment.n - about)) else { return nothing() };

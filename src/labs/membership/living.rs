@@ -201,7 +201,7 @@ fn felt(beliefs: &Beliefs, n: u8) -> Vec<(Felt, String)> {
             wait: None,
             gone: None,
             has_refusal: false,
-            said: said_short,
+            caption: said_short,
         };
         (felt, sentence)
     };

@@ -57,7 +57,7 @@ pub fn drawers(of: &OnceVisit) -> Html {
 /// The rows as buttons, and the run of the chosen one, step by step.
 fn happened(of: &OnceVisit) -> Html {
     let (plan, runs) = (&of.session.config.plan, &of.runs);
-    let chosen = of.session.config.told(runs);
+    let chosen = of.session.config.chosen_run(runs);
     let button = |(at, run): (usize, &DeliveryRun)| {
         let on_choose = of.on_choose.clone();
         let onclick = Callback::from(move |_: MouseEvent| on_choose.emit(at));
@@ -69,7 +69,7 @@ fn happened(of: &OnceVisit) -> Html {
     let line = |(at, (when, sentence)): (usize, (String, String))| {
         html! { <li key={at}><span class="when">{ changing(when) }</span><span>{ changing(sentence) }</span></li> }
     };
-    let lines = chosen.map(|run| words::told(plan, run)).unwrap_or_default();
+    let lines = chosen.map(|run| words::run_lines(plan, run)).unwrap_or_default();
     panel(
         "happened",
         words::HAPPENED,

@@ -57,7 +57,7 @@ impl Default for OnceConfig {
 
 impl OnceConfig {
     /// The run that is told. Another order may have fewer rows than the one in which it was chosen.
-    pub fn told<'a>(&self, runs: &'a [DeliveryRun]) -> Option<&'a DeliveryRun> {
+    pub fn chosen_run<'a>(&self, runs: &'a [DeliveryRun]) -> Option<&'a DeliveryRun> {
         runs.get(usize::from(self.row)).or(runs.last())
     }
 }

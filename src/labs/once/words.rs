@@ -189,7 +189,7 @@ pub fn code(kind: What) -> u64 {
 }
 
 /// When something happened, and what: the lines of a run.
-pub fn told(plan: &Plan, run: &DeliveryRun) -> Vec<(String, String)> {
+pub fn run_lines(plan: &Plan, run: &DeliveryRun) -> Vec<(String, String)> {
     run.events.iter().map(|it| (when(it.at), event(plan, it))).collect()
 }
 
@@ -222,9 +222,9 @@ pub fn report(config: &OnceConfig, runs: &[DeliveryRun]) -> String {
         format!("{name}: {verdict}")
     }));
     lines.push(safe_orders(plan));
-    if let Some(run) = config.told(runs) {
+    if let Some(run) = config.chosen_run(runs) {
         lines.push(format!("{}, step by step:", place(plan, run)));
-        lines.extend(told(plan, run).into_iter().map(|(at, sentence)| format!("{at}: {sentence}")));
+        lines.extend(run_lines(plan, run).into_iter().map(|(at, sentence)| format!("{at}: {sentence}")));
     }
     lines.join("\n").replace('\u{a0}', " ")
 }

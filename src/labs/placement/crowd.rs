@@ -70,7 +70,7 @@ const TALL: Frame = Frame {
 struct Waiting {
     asked: Vec<usize>,
     mood: Mood,
-    said: [String; 2],
+    description: [String; 2],
 }
 
 /// The servers with what they have to do, as a picture with its sentence.
@@ -137,11 +137,15 @@ fn waiting(
     if run.skew(outcome, measure, most) >= HOT {
         let is_hers = hers[most] * 2 > run.fair[most];
         let mood = if measure == Measure::Data { Mood::Calm } else { Mood::Bad };
-        return Waiting { asked: vec![most], mood, said: words::too_much(&letters(most as u16), measure, is_hers) };
+        return Waiting {
+            asked: vec![most],
+            mood,
+            description: words::too_much(&letters(most as u16), measure, is_hers),
+        };
     }
     let salted: Vec<usize> = (0..hers.len()).filter(|node| hers[*node] > 0).collect();
     if config.n_hot > 0 && !salted.is_empty() {
-        return Waiting { asked: salted, mood: Mood::Calm, said: words::fetches(config.salts) };
+        return Waiting { asked: salted, mood: Mood::Calm, description: words::fetches(config.salts) };
     }
     let touched = run.touched(outcome, Asked::Next);
     let is_asked = |node: &usize| {
@@ -149,7 +153,7 @@ fn waiting(
         own.start.max(touched.asked.start) < own.end.min(touched.asked.end)
     };
     let asked: Vec<usize> = (0..run.nodes.n()).filter(is_asked).collect();
-    Waiting { mood: Mood::Calm, said: words::asks_for_next(asked.len()), asked }
+    Waiting { mood: Mood::Calm, description: words::asks_for_next(asked.len()), asked }
 }
 
 impl Frame {
@@ -255,7 +259,7 @@ impl Frame {
                 { way(ana) }
                 { person(0, [ana, y], scale, of.mood) }
                 { if is_two { celebrity() } else { Html::default() } }
-                { says([bubble, y], bubble_size, speaker, of.mood, size, of.said.clone().map(AttrValue::from)) }
+                { says([bubble, y], bubble_size, speaker, of.mood, size, of.description.clone().map(AttrValue::from)) }
             </g>
         }
     }

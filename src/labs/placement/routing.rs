@@ -78,7 +78,7 @@ pub fn routes(shown: &PlacementState, is_narrow: bool) -> Html {
         vec![
             hint(words::INTRO),
             fields(&shown.session, "", &["rm", "rr", "rc", "rw"]),
-            status(words::said(&all)),
+            status(words::description(&all)),
             table(words::TITLE, &head(&words::HEAD), rows),
             wrong(&all, is_narrow),
             hint(words::HINT),
@@ -102,7 +102,7 @@ fn wrong(all: &[Routed; 3], is_narrow: bool) -> Html {
     let to = [1.0, 2.0, 5.0, 10.0, 20.0, 50.0, 100.0].into_iter().find(|to| *to >= highest).unwrap_or(100.0);
     let axis = |label: &str, to, decimals| Axis { label: label.to_owned(), from: 0.0, to, is_log: false, decimals };
     chart(&Chart {
-        said: words::said(all),
+        description: words::description(all),
         x: axis(words::TIME, f64::from(DURATION_S) / 60.0, 1),
         y: axis(words::WRONG_SHARE, to, 1),
         series,

@@ -165,7 +165,7 @@ mod tests {
         assert_eq!(places(true), ["0 0", "0 250", "0 500"]);
     }
 
-    fn told(query: &str) -> Vec<String> {
+    fn share_lines(query: &str) -> Vec<String> {
         let (config, notes) = PlacementConfig::from_query(query);
         assert!(notes.is_empty(), "{notes:?}");
         let run = PlacementRun::of(&config);
@@ -176,11 +176,11 @@ mod tests {
     #[test]
     fn what_loads_the_servers_alike_is_told_once() {
         assert_eq!(
-            told("data=names&access=uniform&show=range"),
+            share_lines("data=names&access=uniform&show=range"),
             ["Data, reads and writes: A has 1.5 times its fair share."]
         );
         assert_eq!(
-            told("data=sensors&access=uniform&show=adapted"),
+            share_lines("data=sensors&access=uniform&show=adapted"),
             ["Data and reads: about the same on every server.", "Writes: F has 6 times its fair share."]
         );
     }
@@ -188,11 +188,11 @@ mod tests {
     #[test]
     fn a_read_that_asks_ten_times_is_more_work_and_no_larger_share() {
         assert_eq!(
-            told("data=users&access=celebrity&show=hash"),
+            share_lines("data=users&access=celebrity&show=hash"),
             ["Data: about the same on every server.", "Reads and writes: D has 2.5 times its fair share."]
         );
         assert_eq!(
-            told("data=users&access=celebrity&hot=1&show=hash"),
+            share_lines("data=users&access=celebrity&hot=1&show=hash"),
             [
                 "Data: about the same on every server.",
                 "Reads: 3.7 times the work for the servers.",
@@ -200,7 +200,7 @@ mod tests {
             ]
         );
         assert_eq!(
-            told("data=users&access=uniform&show=random"),
+            share_lines("data=users&access=uniform&show=random"),
             ["Data: about the same on every server.", "Reads and writes: 6 times the work for the servers."]
         );
     }

@@ -675,7 +675,7 @@ pub mod routing {
     }
 
     /// All three, in a sentence.
-    pub fn said(all: &[Routed; 3]) -> String {
+    pub fn description(all: &[Routed; 3]) -> String {
         let [any, tier, client] = all;
         format!(
             "{} shards move. Meanwhile, some requests reach a former owner first: {} if the clients have the table, {} with a routing tier, and {} if clients ask any server.",

@@ -48,7 +48,7 @@ pub fn by_load(run: &QueuesRun, curve: Option<&Curve>, is_narrow: bool) -> Html 
     let busy = run.paced().busy_permille() as f64 / 10.0;
     let formula = (!formula.is_empty()).then(|| series(words::FORMULA, formula));
     let drawn = Chart {
-        said: words::curve_said(run),
+        description: words::curve_said(run),
         x: axis(words::CURVE_X, 100.0, 0),
         y: axis(words::CURVE_Y, most, 1),
         series: formula.into_iter().chain([simulated]).collect(),
@@ -73,7 +73,7 @@ pub fn times(config: &QueuesConfig, run: &QueuesRun, is_narrow: bool) -> Html {
     let exact: Option<Vec<(f64, f64)>> =
         (0..=N_POINTS).map(at).map(|time| Some(point(time, closed?.slower(time)?))).collect();
     let drawn = Chart {
-        said: words::outcome(run).join(" "),
+        description: words::outcome(run).join(" "),
         x: axis(words::TIMES_X, last as f64 / MS, 0),
         y: axis(words::TIMES_Y, 100.0, 2),
         series: exact
@@ -95,7 +95,7 @@ pub fn presence(run: &QueuesRun, is_narrow: bool) -> Html {
     let points: Vec<(f64, f64)> = run.outcome.moments.iter().map(|(at, n)| (seconds(*at), f64::from(*n))).collect();
     let most = points.iter().map(|(_, n)| *n).fold(1.0, f64::max);
     let drawn = Chart {
-        said: words::settles_sentence(run),
+        description: words::settles_sentence(run),
         x: axis(words::PRESENCE_X, points.last().map_or(1.0, |(at, _)| *at).max(0.001), 1),
         y: axis(words::PRESENCE_Y, most, 0),
         series: vec![series(words::PRESENCE_Y, points)],
@@ -127,7 +127,7 @@ pub fn machines(session: &Session<QueuesConfig>, is_narrow: bool) -> Html {
     let (with, without) = (work(config.talk), work(Decimal::ZERO));
     let most = without.iter().map(|(_, work)| *work).fold(1.0, f64::max);
     let drawn = Chart {
-        said: words::machines_said(config),
+        description: words::machines_said(config),
         x: Axis { from: 1.0, ..axis(words::MACHINES_X, f64::from(SERVERS_MAX), 0) },
         y: axis(words::MACHINES_Y, most, 2),
         series: vec![series(words::WITH_TALK, with), series(words::WITHOUT_TALK, without)],

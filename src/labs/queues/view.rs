@@ -65,7 +65,7 @@ pub fn drawn(run: &QueuesRun, at: Tick, promise: Tick, is_narrow: bool) -> Html 
         promise,
         mood: if is_good { Mood::Good } else { Mood::Bad },
         says: words::ana(run),
-        said: words::outcome(run).join(" "),
+        description: words::outcome(run).join(" "),
         is_narrow,
     })
 }

@@ -33,7 +33,7 @@ pub fn curve(config: &QuorumConfig, sampled: &Evaluated, known: Option<&Publishe
         points: points.iter().map(|point| (point.t_ms, percent(point.consistent.value().up))).collect(),
     };
     let drawn = Chart {
-        said: format!("{}: {}.", words::CURVE, words::sampled_share(sampled.consistent_at(0.0))),
+        description: format!("{}: {}.", words::CURVE, words::sampled_share(sampled.consistent_at(0.0))),
         x: Axis { label: words::CURVE_X.to_owned(), from: 0.0, to: to_ms, is_log: false, decimals: 2 },
         // From the ten below the lowest value: what matters happens near the top.
         y: Axis {

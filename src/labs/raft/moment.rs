@@ -147,12 +147,12 @@ fn person(run: &Run<Raft>, logs: &[&Replica], client: u8) -> Person {
     let Some(operation) = gone.or(own().next()) else {
         return Person { client, mood: Mood::Calm, says: None, is_gone: false };
     };
-    let (verb, value, mood) = said(operation);
+    let (verb, value, mood) = bubble_of(operation);
     let mood = if gone.is_some() { Mood::Bad } else { mood };
     Person { client, mood, says: Some((verb, value)), is_gone: gone.is_some() }
 }
 
-fn said(operation: &Operation) -> (&'static str, String, Mood) {
+fn bubble_of(operation: &Operation) -> (&'static str, String, Mood) {
     let is_read = !operation.action.is_write();
     let seen = operation.outcome.seen().first().map(|seen| &seen.value);
     let after = operation.action.apply(seen).map_or_else(|| operation.key.to_string(), |value| value.to_string());

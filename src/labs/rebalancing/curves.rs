@@ -32,7 +32,7 @@ pub fn moved(curves: Option<&Curves>, is_narrow: bool) -> Html {
     };
     let last = curves.moved.last().map_or(100.0, |(n, _)| f64::from(*n));
     let drawn = Chart {
-        said: words::MOVED_CURVE_SAID.to_owned(),
+        description: words::MOVED_CURVE_SAID.to_owned(),
         x: Axis { label: words::MOVED_X.to_owned(), from: 1.0, to: last, is_log: true, decimals: 0 },
         y: Axis { label: words::MOVED_Y.to_owned(), from: 0.0, to: 100.0, is_log: false, decimals: 2 },
         series: vec![
@@ -72,7 +72,10 @@ pub fn even(config: &RebalancingConfig, curves: Option<&Curves>, is_narrow: bool
     };
     let highest = sampled.band.iter().map(|(_, high)| *high).fold(1.0, f64::max);
     let drawn = Chart {
-        said: words::even_said(curves.n_nodes, curves.even.first().map_or(0.0, |(_, first)| first.cv_before_rms.0)),
+        description: words::even_said(
+            curves.n_nodes,
+            curves.even.first().map_or(0.0, |(_, first)| first.cv_before_rms.0),
+        ),
         x: Axis { label: words::EVEN_X.to_owned(), from: 1.0, to: 256.0, is_log: true, decimals: 0 },
         y: Axis { label: words::EVEN_Y.to_owned(), from: 0.0, to: highest, is_log: false, decimals: 3 },
         series: vec![sampled, closed],

@@ -673,7 +673,7 @@ pub mod overload {
     }
 
     /// Both, in a sentence.
-    pub fn said(both: &Both) -> String {
+    pub fn description(both: &Both) -> String {
         let [cluster, human] = &both.0;
         let better = match (cluster.n_failed, human.n_failed) {
             (cluster, human) if cluster > human => "Here the human does better.",

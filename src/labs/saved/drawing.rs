@@ -26,7 +26,7 @@ struct Frame {
     /// The middle of Ana. Where there is no room for her, the outcome stands below the disks.
     ana: Option<i32>,
     /// Where the outcome begins.
-    said: i32,
+    finding: i32,
     /// The size of letters: of heads and notes, of the outcome.
     letters: [i32; 2],
     heads: [&'static str; 3],
@@ -40,7 +40,7 @@ const WIDE: Frame = Frame {
     program: [27, 284, 66],
     disks: [346, 250],
     ana: Some(652),
-    said: 698,
+    finding: 698,
     letters: [17, 18],
     heads: ["The power fails", "Each possible disk, restarted", "What Ana finds"],
 };
@@ -52,7 +52,7 @@ const NARROW: Frame = Frame {
     program: [9, 150, 40],
     disks: [182, 200],
     ana: None,
-    said: 182,
+    finding: 182,
     letters: [13, 14],
     heads: ["The power fails", "Each disk, restarted", ""],
 };
@@ -68,8 +68,8 @@ struct Row<'a> {
 /// The picture. Its rows can be pressed if somebody listens.
 pub fn drawing(plan: &Plan, cuts: &[Cut], is_narrow: bool, rows: Option<&Rows>) -> Html {
     let frame = if is_narrow { &NARROW } else { &WIDE };
-    let Frame { width, height, head, pitch, program, disks, said, letters, heads, .. } = *frame;
-    let heads = heads.into_iter().zip([program[0], disks[0], said]).filter(|(name, _)| !name.is_empty());
+    let Frame { width, height, head, pitch, program, disks, finding, letters, heads, .. } = *frame;
+    let heads = heads.into_iter().zip([program[0], disks[0], finding]).filter(|(name, _)| !name.is_empty());
     let heads = heads.map(|(name, x)| text("start soft", [x, head - 10], letters[0], name));
     let pitch = pitch.min((height - head) / cuts.len().max(1) as i32);
     let row = |(at, cut): (usize, &Cut)| {
@@ -107,23 +107,23 @@ impl Frame {
                 { text("start soft", [x, y + size[1] / 2 + note + 2], note, row.note) }
                 <g class="later">
                     { disks(row.found, [self.disks[0], y], [self.disks[1], height]) }
-                    { self.said(row.found, y, height) }
+                    { self.finding(row.found, y, height) }
                 </g>
             </>
         }
     }
 
     /// What Ana finds, with the pages of the worst disk if something is wrong.
-    fn said(&self, found: &[Found], y: i32, height: i32) -> Html {
+    fn finding(&self, found: &[Found], y: i32, height: i32) -> Html {
         let [_, letter] = self.letters;
         let worst = worst(found);
         let (class, mood) = if worst.is_some() { ("start bad", Mood::Bad) } else { ("start good", Mood::Good) };
         let outcome_at =
-            |y: i32| text(class, [self.said, y], letter, words::outcome(&mut found.iter().map(|found| found.fate)));
+            |y: i32| text(class, [self.finding, y], letter, words::outcome(&mut found.iter().map(|found| found.fate)));
         let Some(ana) = self.ana else { return outcome_at(y + height / 2 + letter + 4) };
         let size = 40.min(height * 5 / 9);
         let page = |(at, page): (i32, &Page)| {
-            let place = [self.said + size / 2 + at * (size + 6), y - size * 5 / 8];
+            let place = [self.finding + size / 2 + at * (size + 6), y - size * 5 / 8];
             html! { <g key={at}>{ page_card(*page, place, size) }</g> }
         };
         html! {

@@ -38,7 +38,7 @@ impl Drawing {
             follow(playhead, &flow, moment.road[1]);
         }
         html! {
-            <svg class="people-picture storm-picture" role="img" aria-label={moment.said.clone()}
+            <svg class="people-picture storm-picture" role="img" aria-label={moment.description.clone()}
                 viewBox={format!("0 0 {} {}", layout.width, layout.height)}>
                 { self.way(&moment, come(at, moment.road[1]), flow) }
                 { self.queue(&moment) }

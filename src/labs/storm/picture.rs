@@ -87,7 +87,7 @@ pub struct Moment {
     /// What Ana says, and what she does then.
     pub says: [&'static str; 2],
     /// All of it in a sentence.
-    pub said: String,
+    pub description: String,
 }
 
 /// The sum of a count over the second around a moment.
@@ -140,7 +140,7 @@ pub fn moment(settings: &Settings, outcome: &ServiceOutcome, at: Tick, layout: &
         server,
         mood,
         says,
-        said: words::moment(settings, server, &slot, [sent, answered]),
+        description: words::moment(settings, server, &slot, [sent, answered]),
     }
 }
 

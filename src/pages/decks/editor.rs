@@ -50,7 +50,7 @@ struct Desk {
     /// As it was last shown.
     deck: Rc<OwnDeck>,
     typed: Rc<RefCell<Vec<Typed>>>,
-    said: UseStateSetter<Said>,
+    set_message: UseStateSetter<Said>,
 }
 
 impl Desk {
@@ -108,18 +108,18 @@ impl Desk {
                 }
             }
         };
-        self.said.set(Said { text, removed: None });
+        self.set_message.set(Said { text, removed: None });
     }
 
     fn remove(&self, at: usize, card: &Draft) {
         self.forget(Some(card));
         let _ = self.decks.edit(&self.deck, Edit::Remove(card.id.clone())); // it can always be removed
-        self.said.set(Said { text: "Card removed.".to_owned(), removed: Some((at, card.clone())) });
+        self.set_message.set(Said { text: "Card removed.".to_owned(), removed: Some((at, card.clone())) });
     }
 
     fn put_back(&self, (at, card): (usize, Draft)) {
         let text = self.decks.edit(&self.deck, Edit::PutBack(at, card)).map_or_else(|fault| fault, str::to_owned);
-        self.said.set(Said { text, removed: None });
+        self.set_message.set(Said { text, removed: None });
     }
 }
 
@@ -132,7 +132,7 @@ pub fn DeckEditor(props: &DeckEditorProps) -> Html {
     // The cards that a search found when it was typed: a card stays in view while its words change.
     let found = use_state(|| None::<Vec<String>>);
     let deck = Rc::new(props.deck.clone());
-    let desk = Desk { decks: props.decks.clone(), deck: deck.clone(), typed, said: status.setter() };
+    let desk = Desk { decks: props.decks.clone(), deck: deck.clone(), typed, set_message: status.setter() };
     use_settling(&desk);
     // The button that opened it is gone.
     use_effect_with((), |()| browser::focus(".editor"));

@@ -32,7 +32,7 @@ impl Source {
 /// What came of the last file or text.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Opened {
-    said: String,
+    message: String,
     faults: Vec<Fault>,
     n_faults: usize,
     /// What was left out on purpose.
@@ -63,7 +63,7 @@ const REPLACED: &str = "replaced, with what you know of its cards";
 
 /// What to say when a deck has taken the place of another.
 fn told_replaced(deck: &OwnDeck, shelf: &Shelf) -> String {
-    let summary = told(deck, REPLACED);
+    let summary = deck_sentence(deck, REPLACED);
     match shelf.deck(&deck.id).map_or(0, |known| own_decks::n_new(deck, known)) {
         0 => summary,
         1 => format!("{summary} 1 is new to you."),
@@ -77,10 +77,12 @@ pub fn open(source: Source, reading: Reading, decks: DecksHandle, opened: UseSta
         let called = &source.called;
         let outcome = match read(&source, reading).await {
             Ok(read) => take(&source, read, &decks),
-            Err(Unread::Fault(why)) => Opened { said: format!("{called} was not opened. {why}"), ..Opened::default() },
+            Err(Unread::Fault(why)) => {
+                Opened { message: format!("{called} was not opened. {why}"), ..Opened::default() }
+            }
             Err(Unread::Doubt(doubt)) => {
                 let message = format!("{called} can be read in more than one way.");
-                Opened { said: message, doubt: Some((source, doubt)), ..Opened::default() }
+                Opened { message, doubt: Some((source, doubt)), ..Opened::default() }
             }
         };
         opened.set(outcome);
@@ -104,7 +106,7 @@ fn take(source: &Source, read: Read, decks: &DecksHandle) -> Opened {
     let mut deck = read.into_deck(&source.file, browser::moment().at);
     let known = decks.shelf.deck(&deck.id);
     let fields = source.fields.clone();
-    let opened = |message, rival| Opened { said: message, faults, n_faults, notes, rival, doubt: None, fields };
+    let opened = |message, rival| Opened { message, faults, n_faults, notes, rival, doubt: None, fields };
     if let Some(known) = known {
         own_decks::recognise(&mut deck, known);
         // A table has no room for a title.
@@ -117,17 +119,17 @@ fn take(source: &Source, read: Read, decks: &DecksHandle) -> Opened {
         return opened(message, None);
     }
     if let Some(known) = known.filter(|known| known.cards != deck.cards) {
-        let message = format!("You already have a deck of this name. {}", told(known, "is unchanged"));
+        let message = format!("You already have a deck of this name. {}", deck_sentence(known, "is unchanged"));
         return opened(message, Some(deck));
     }
-    let opened = opened(told(&deck, if known.is_some() { REPLACED } else { "opened" }), None);
+    let opened = opened(deck_sentence(&deck, if known.is_some() { REPLACED } else { "opened" }), None);
     decks.put(deck);
     opened.finish();
     opened
 }
 
 /// A deck, what has become of it, and how many cards it has.
-fn told(deck: &OwnDeck, verb: &str) -> String {
+fn deck_sentence(deck: &OwnDeck, verb: &str) -> String {
     match deck.cards.len() {
         1 => format!("“{}” {verb}: 1 card.", deck.title),
         n => format!("“{}” {verb}: {n} cards.", deck.title),
@@ -204,7 +206,7 @@ pub fn account(opened: &Opened, decks: &DecksHandle, setter: &UseStateSetter<Ope
     let n_more = opened.n_faults - opened.faults.len();
     html! {
         <div>
-            <p class="message" role="status">{ &opened.said }{ match opened.n_faults {
+            <p class="message" role="status">{ &opened.message }{ match opened.n_faults {
                 0 => String::new(),
                 1 => " One thing could not be used as it stands.".to_owned(),
                 n => format!(" {n} things could not be used as they stand."),
@@ -228,7 +230,7 @@ fn rivals(opened: &Opened, decks: &DecksHandle, set: &UseStateSetter<Opened>) ->
     let Some(rival) = &opened.rival else { return nothing() };
     let put = |name: &'static str, deck: OwnDeck, message: String| {
         let (decks, set) = (decks.clone(), set.clone());
-        let next = Opened { said: message, rival: None, ..opened.clone() };
+        let next = Opened { message, rival: None, ..opened.clone() };
         let onclick = Callback::from(move |_| {
             decks.put(deck.clone());
             next.finish();
@@ -237,7 +239,7 @@ fn rivals(opened: &Opened, decks: &DecksHandle, set: &UseStateSetter<Opened>) ->
         button(name, onclick)
     };
     let beside = decks.shelf.beside(rival);
-    let message = told(&beside, "opened");
+    let message = deck_sentence(&beside, "opened");
     html! {
         <p class="actions">
             { put("Replace it", rival.clone(), told_replaced(rival, &decks.shelf)) }

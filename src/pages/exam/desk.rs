@@ -88,7 +88,7 @@ fn choice(item: &Item, order: &[usize], answer: &Answer, at: usize, handle: &Sit
             <li key={place}>
                 <label class={classes!("choice", is_chosen.then_some("chosen"))}>
                     <input type="radio" name="answer" checked={is_chosen} {onchange} />
-                    <span>{ said(text) }</span>
+                    <span>{ shown_answer(text) }</span>
                 </label>
             </li>
         }
@@ -144,7 +144,7 @@ fn steps(item: &Item, order: &[usize], at: usize, handle: &SittingHandle) -> Htm
 }
 
 /// An answer as it is shown.
-pub fn said(wording: &Said) -> Html {
+pub fn shown_answer(wording: &Said) -> Html {
     let step = |step: &&'static [Inline]| html! { <li>{ definition(step) }</li> };
     match wording {
         Said::Text(text) => definition(text),

@@ -4,7 +4,7 @@ use wasm_bindgen::JsCast;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use super::desk::said;
+use super::desk::shown_answer;
 use super::keeper::SittingHandle;
 use super::start::exam_link;
 use crate::browser;
@@ -99,12 +99,12 @@ fn marked(item: &Item, mark: &Mark) -> Html {
             <h2>{ definition(&item.text(&item.card.prompt)) }</h2>
             <div>
                 <strong class="sign">{ sign }</strong>
-                { mark.given.as_ref().map(|given| html! { <>{ ": " }{ said(given) }</> }) }
+                { mark.given.as_ref().map(|given| html! { <>{ ": " }{ shown_answer(given) }</> }) }
             </div>
             if mark.is_right {
                 { nothing() }
             } else {
-                <div>{ "Right: " }{ said(&mark.right) }</div>
+                <div>{ "Right: " }{ shown_answer(&mark.right) }</div>
             }
             { belief(mark) }
             if item.card.why.is_empty() {

@@ -34,7 +34,7 @@ pub fn Search() -> Html {
         })
     };
     let found = index.find(&words);
-    let summary = if found.entries.is_empty() && !is_whole { String::new() } else { said(&found, &words) };
+    let summary = if found.entries.is_empty() && !is_whole { String::new() } else { hits_sentence(&found, &words) };
     html! {
         <div class="page search">
             <h1 tabindex="-1">{ "Search" }</h1>
@@ -60,7 +60,7 @@ pub fn Search() -> Html {
 }
 
 /// How many entries there are, and what was looked for if that is not what was typed.
-fn said(found: &Found, typed: &str) -> String {
+fn hits_sentence(found: &Found, typed: &str) -> String {
     let count = match found.entries.len() {
         0 => return format!("Nothing is called or mentions “{}”. Try a shorter word.", link::shortened(typed)),
         1 => "1 entry".to_owned(),

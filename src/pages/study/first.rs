@@ -73,13 +73,19 @@ pub fn First(props: &FirstProps) -> Html {
                 <button type="submit" class="primary" disabled={exam.is_none()}>{ "Start" }</button>
                 <button type="button" onclick={move |_: MouseEvent| without()}>{ no_exam }</button>
             </p>
-            <p class="meta" role="status">{ said(&chosen, &props.known, &typed, exam, props.today) }</p>
+            <p class="meta" role="status">{ day_sentence(&chosen, &props.known, &typed, exam, props.today) }</p>
         </form>
     }
 }
 
 /// What the choice means for a day.
-fn said(chosen: &[&'static Topic], known: &[&'static Topic], typed: &str, exam: Option<Day>, today: Day) -> String {
+fn day_sentence(
+    chosen: &[&'static Topic],
+    known: &[&'static Topic],
+    typed: &str,
+    exam: Option<Day>,
+    today: Day,
+) -> String {
     const LATER: &str = "You can change this later under Progress.";
     let topics = if chosen.is_empty() { known } else { chosen };
     let n_cards = topics.iter().map(|topic| content::card_ids(topic.id).len()).sum();
@@ -116,7 +122,7 @@ mod tests {
         let check = |chosen: &[&str], typed: &str, said_of: &str| {
             let today = Day::parse("2026-11-21").expect("a date");
             let exam = Day::parse(typed).filter(|day| *day > today);
-            let sentence = said(&of(chosen), &known, typed, exam, today);
+            let sentence = day_sentence(&of(chosen), &known, typed, exam, today);
             assert!(sentence.contains(said_of), "{sentence}");
         };
         check(&[], "", "You can change this later");

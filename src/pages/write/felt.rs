@@ -41,7 +41,7 @@ struct Mark {
     /// What became of it, in a word or two.
     word: String,
     /// The same in a sentence.
-    said: String,
+    sentence: String,
 }
 
 /// The strip.
@@ -71,7 +71,7 @@ pub fn felt(transcript: &Transcript, playhead: &Playhead) -> Html {
 }
 
 fn button(mark: &Mark, playhead: &Playhead) -> Html {
-    let Mark { at, feeling, value, word, said, .. } = mark;
+    let Mark { at, feeling, value, word, sentence, .. } = mark;
     let class = match feeling {
         Feeling::Fine => "fine",
         Feeling::Empty => "none",
@@ -84,7 +84,7 @@ fn button(mark: &Mark, playhead: &Playhead) -> Html {
     };
     // What can be seen comes first: people who speak to their browser say that.
     let seen = [value.as_str(), word].join(" ");
-    let label = format!("{}: {said} {}", seen.trim(), words::THAT_MOMENT);
+    let label = format!("{}: {sentence} {}", seen.trim(), words::THAT_MOMENT);
     html! {
         <button type="button" {class} aria-label={label} aria-current={is_here} {onclick}>
             <b>{ changing(value.clone()) }</b>{ " " }<small>{ changing(word.clone()) }</small>
@@ -104,7 +104,7 @@ fn marks(transcript: &Transcript, now: Tick) -> Vec<Mark> {
     let deeds = transcript.steps().iter().filter_map(|step| {
         let (word, sentence) = deed(&step.deed)?;
         let at = step.at.min(end);
-        Some(Mark { at, row: N_PEOPLE, feeling: Feeling::Fine, value: String::new(), word, said: sentence })
+        Some(Mark { at, row: N_PEOPLE, feeling: Feeling::Fine, value: String::new(), word, sentence })
     });
     let mut marks: Vec<Mark> = answers.chain(deeds).collect();
     marks.sort_by_key(|mark| mark.at);
@@ -141,7 +141,7 @@ fn answer(operation: &Operation, is_wronged: bool, is_count: bool, end: Tick) ->
         (false, false) => (Feeling::Empty, "no answer", format!("{who} gets no answer.")),
     };
     let value = if !is_done && !action.is_write() { "✕".to_owned() } else { value };
-    Mark { at: returned.unwrap_or(end).min(end), row: *client, feeling, value, word: word.to_owned(), said: sentence }
+    Mark { at: returned.unwrap_or(end).min(end), row: *client, feeling, value, word: word.to_owned(), sentence }
 }
 
 /// What was done to the servers, in a word and in a sentence; nothing for what people ask.
@@ -177,7 +177,7 @@ mod tests {
         let servers = challenge.servers(challenge.starter).expect("a program");
         let marks = marks(&Transcript::of(challenge, &servers, &scenario), at);
         for (feeling, sentence) in marks_of {
-            let is_there = marks.iter().any(|mark| mark.feeling == *feeling && mark.said == *sentence);
+            let is_there = marks.iter().any(|mark| mark.feeling == *feeling && mark.sentence == *sentence);
             assert!(is_there, "{}: {sentence} in {marks:#?}", challenge.name);
         }
     }

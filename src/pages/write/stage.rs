@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 use super::felt::felt;
 use super::words;
-use crate::experiment::breaker::told;
+use crate::experiment::breaker::run_sentences;
 use crate::experiment::stage::forked;
 use crate::experiment::words::DEEDS;
 use crate::ui::cluster::{Cluster, Kind, Shape, cluster, place_of_chosen};
@@ -145,7 +145,7 @@ impl Stage<'_> {
             _ => None,
         });
         let late: Vec<(Endpoint, Endpoint)> = late.map(|journey| (journey.from, journey.to)).collect();
-        let lines = told(transcript.steps(), transcript.operations(), &late);
+        let lines = run_sentences(transcript.steps(), transcript.operations(), &late);
         html! {
             <section aria-label={words::HAPPENED}>
                 <ol>{ for lines.into_iter().map(|line| html! { <li>{ changing(line) }</li> }) }</ol>

@@ -12,7 +12,7 @@ pub struct Transitions;
 pub struct State {
     held: [u16; 3],
     open: [u16; 3],
-    told: u16,
+    confirmed: u16,
     n_writes: u8,
     down: u8,
     cut: u8,
@@ -71,7 +71,7 @@ impl Model for Transitions {
                 reached.iter().for_each(|server| state.held[usize::from(*server)] |= write);
                 match reached.len() {
                     1 => state.open[usize::from(taker)] |= write,
-                    _ => state.told |= write,
+                    _ => state.confirmed |= write,
                 }
             }
             Step::Crash(server) => {
@@ -88,7 +88,7 @@ impl Model for Transitions {
     fn properties(&self) -> Vec<Property<Self>> {
         vec![Property::always("no confirmed write is lost", |_, state: &State| {
             let up = (0..3).filter(|server| state.is_up(*server));
-            state.told & !up.fold(0, |all, server| all | state.held[usize::from(server)]) == 0
+            state.confirmed & !up.fold(0, |all, server| all | state.held[usize::from(server)]) == 0
         })]
     }
 }

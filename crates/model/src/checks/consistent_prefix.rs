@@ -25,7 +25,7 @@ struct Mind {
     /// The writes that it has read or made, and those that they follow from.
     known: Set,
     /// The writes that what it has read of other keys follows from.
-    told: Set,
+    causes_seen: Set,
     /// Each of them with the read that told so.
     tellers: Vec<(OpId, OpId)>,
     /// What it did last, and has not taken in yet.
@@ -73,9 +73,9 @@ impl Mind {
         }
         let seen = done.outcome.seen().iter().filter(|_| has_read(done));
         for its_causes in seen.filter_map(|seen| causes.get(seen.write.0 as usize)) {
-            for cause in its_causes.without(&self.told).iter() {
+            for cause in its_causes.without(&self.causes_seen).iter() {
                 if past.get(cause).is_some_and(|cause| cause.key != done.key) {
-                    self.told.insert(cause);
+                    self.causes_seen.insert(cause);
                     self.tellers.push((cause, done.id));
                 }
             }

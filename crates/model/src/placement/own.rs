@@ -555,7 +555,7 @@ mod tests {
     }
 
     /// What was read, as lines: the format, each key with its numbers, and the bad rows.
-    fn told(own: &ImportedKeys) -> String {
+    fn import_lines(own: &ImportedKeys) -> String {
         let numbers = |at: usize| {
             let columns = [("reads", &own.reads), ("writes", &own.writes), ("bytes", &own.bytes)];
             columns
@@ -571,7 +571,7 @@ mod tests {
     }
 
     fn check(text: &str, expect: Expect) {
-        expect.assert_eq(&told(&read(text.as_bytes())));
+        expect.assert_eq(&import_lines(&read(text.as_bytes())));
     }
 
     #[test]
@@ -753,7 +753,7 @@ mod tests {
             line 3, `xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx…`: its key has 257 bytes: shorten it to 256
             line 4, `yyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyy…`: it is longer than 4096 bytes: is every key on a line of its own?
             5 rows, 3 bad, 0 again
-        "#]].assert_eq(&told(&read(&text)));
+        "#]].assert_eq(&import_lines(&read(&text)));
     }
 
     #[test]

@@ -222,7 +222,7 @@ mod tests {
     use expect_test::{Expect, expect};
 
     /// Of each strategy: shards and nodes asked, shards that have something, keys read and returned.
-    fn told(kind: DataKind, n: u32, request: Request) -> String {
+    fn touch_lines(kind: DataKind, n: u32, request: Request) -> String {
         let keys = Rc::new(run(generate(Dataset { kind, n, seed: 1 })));
         let placer = Rc::new(placer(&keys, Some(kind), 64, 1));
         let nodes = Nodes::equal(8);
@@ -235,7 +235,7 @@ mod tests {
     }
 
     fn check(kind: DataKind, request: Request, expect: Expect) {
-        expect.assert_eq(&told(kind, 20_000, request));
+        expect.assert_eq(&touch_lines(kind, 20_000, request));
     }
 
     #[test]

@@ -60,7 +60,7 @@ pub enum Part {
 
 /// What came of a run, whatever its protocol.
 pub struct Ran {
-    pub told: Box<dyn Recording>,
+    pub recording: Box<dyn Recording>,
     /// What the replicas look like when printed.
     pub replicas: Vec<String>,
 }
@@ -70,7 +70,7 @@ pub struct Rest;
 
 /// What came of a run, and what each replica holds and whether it is up.
 pub struct Left {
-    pub told: Box<dyn Recording>,
+    pub recording: Box<dyn Recording>,
     pub replicas: Vec<(Vec<Holding>, bool)>,
 }
 
@@ -288,7 +288,7 @@ impl Ask for Part {
             }
         };
         let replicas = run.replicas.iter().map(|replica| format!("{replica:?}")).collect();
-        Ran { told: Box::new(run.trace), replicas }
+        Ran { recording: Box::new(run.trace), replicas }
     }
 }
 
@@ -298,7 +298,7 @@ impl Ask for Rest {
     fn ask<P: Protocol<Replica: Debug> + 'static>(&self, protocol: &P, setup: &Setup) -> Left {
         let run = run(protocol, setup);
         let replicas = run.replicas.iter().map(|(replica, is_up)| (protocol.holdings(replica), *is_up)).collect();
-        Left { told: Box::new(run.trace), replicas }
+        Left { recording: Box::new(run.trace), replicas }
     }
 }
 

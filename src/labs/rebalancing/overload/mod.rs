@@ -46,7 +46,7 @@ pub fn overloaded(session: &Session<RebalancingConfig>, both: &Both, is_narrow: 
                 <div class="overload-parts">
                     <div>{ settings(session) }</div>
                     <div>
-                        { status(words::said(both)) }
+                        { status(words::description(both)) }
                         { sums(both) }
                         { failing(both, is_narrow) }
                     </div>
@@ -93,7 +93,7 @@ fn failing(both: &Both, is_narrow: bool) -> Html {
     let to = [1.0, 2.0, 5.0, 10.0, 20.0, 50.0, 100.0].into_iter().find(|to| *to >= highest).unwrap_or(100.0);
     let axis = |label: &str, to, decimals| Axis { label: label.to_owned(), from: 0.0, to, is_log: false, decimals };
     chart(&Chart {
-        said: words::said(both),
+        description: words::description(both),
         x: axis(words::TIME, f64::from(DURATION_S) / 60.0, 1),
         y: axis(words::FAILING, to, 1),
         series,

@@ -13,6 +13,9 @@ use yew::platform::spawn_local;
 
 use crate::day::Moment;
 
+/// Whether the program runs in a browser. In prerendered pages nothing moves, and nobody listens.
+pub const IS_LIVE: bool = cfg!(target_arch = "wasm32");
+
 fn window() -> Option<Window> {
     web_sys::window()
 }
@@ -306,7 +309,7 @@ pub fn moment() -> Moment {
 
 /// The time in milliseconds for durations. Outside a browser no time passes.
 pub fn clock_ms() -> f64 {
-    if cfg!(target_arch = "wasm32") { now_ms() } else { 0.0 }
+    if IS_LIVE { now_ms() } else { 0.0 }
 }
 
 /// Whether the page is narrower than the width at which diagrams run from left to right.

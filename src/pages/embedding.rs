@@ -21,7 +21,7 @@ pub fn EmbeddingPage() -> Html {
     let site = use_site();
     let example = Embedding::from_query(EXAMPLE).0;
     // A prerendered page does not know its host, and the site in one file has none.
-    let has_host = cfg!(target_arch = "wasm32") && !site.root.is_one_file();
+    let has_host = browser::IS_LIVE && !site.root.is_one_file();
     let root = if has_host { browser::absolute(&site.href(&Route::Home, "")) } else { ROOT.to_owned() };
     html! {
         <div class="page prose">

@@ -24,8 +24,9 @@ use super::flying::{message_at, moving_marks};
 use super::links::links;
 pub use super::marks::{Kind, Shape, legend};
 use super::plainly::named;
-use super::play::{IS_LIVE, Playhead};
+use super::play::Playhead;
 use super::words;
+use crate::browser::IS_LIVE;
 
 /// A cluster to draw.
 pub struct Cluster<'a> {

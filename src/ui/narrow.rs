@@ -53,7 +53,7 @@ fn use_measured(is_half: fn() -> bool) -> Room {
         true => Room { is_narrow: true, is_low: false },
         false => Room { is_narrow: browser::is_narrow(), is_low: browser::is_low() },
     };
-    let room = use_state_eq(|| if cfg!(target_arch = "wasm32") { measured() } else { Room::default() });
+    let room = use_state_eq(|| if browser::IS_LIVE { measured() } else { Room::default() });
     {
         let room = room.setter();
         use_effect_with((), move |()| {

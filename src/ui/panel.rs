@@ -3,6 +3,8 @@
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
+use crate::browser::IS_LIVE;
+
 /// A titled box; `class` names it for the style sheet.
 pub fn panel(class: &'static str, title: &'static str, parts: Vec<Html>) -> Html {
     html! {
@@ -64,7 +66,7 @@ pub fn nothing() -> Html {
 /// A part that is of no use before the program runs: another rendering of the run, or controls. The prerendered page is
 /// complete without, and much smaller.
 pub fn once_running(part: impl FnOnce() -> Html) -> Html {
-    if cfg!(target_arch = "wasm32") { part() } else { nothing() }
+    if IS_LIVE { part() } else { nothing() }
 }
 
 /// A button.

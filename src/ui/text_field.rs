@@ -6,6 +6,7 @@ use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::panel::message;
+use crate::browser::IS_LIVE;
 
 /// Reads a text: its canonical form, or what is wrong with it and what would be right.
 pub type Read = Rc<dyn Fn(&str) -> Result<String, Html>>;
@@ -52,7 +53,7 @@ impl PartialEq for TextFieldProps {
 pub fn TextField(props: &TextFieldProps) -> Html {
     let (draft, update) = (use_mut_ref(|| props.value.to_string()), use_force_update());
     // In a prerendered page nobody listens yet: what is typed there would be lost.
-    let readonly = !cfg!(target_arch = "wasm32");
+    let readonly = !IS_LIVE;
     let is_typing = use_mut_ref(|| false);
     // What the field gave and has not got back yet: whoever types fast is a few letters further by then.
     let given = use_mut_ref(|| None::<String>);

@@ -11,8 +11,9 @@ use yew::prelude::*;
 use super::film::Film;
 use super::panel::select;
 use super::plainly::plainly;
-use super::play::{IS_LIVE, Playhead, speeds};
+use super::play::{Playhead, speeds};
 use super::words;
+use crate::browser::IS_LIVE;
 
 /// How many places of the slider's thumb can be told apart.
 const STOPS_SEEN: u64 = 200;

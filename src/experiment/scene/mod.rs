@@ -211,7 +211,7 @@ impl<C: Scripted> Scene<C> {
         let on_deed = Callback::from(move |deed: Action| {
             let (playhead, at) = (playhead.clone(), playhead.at);
             // What follows from it is seen at once.
-            playhead.play_part(Part { from: Some(at), until: None, lasts_ms: None });
+            playhead.ask_for_part(Part { from: Some(at), until: None, lasts_ms: None });
             session.change(false, move |config| {
                 let script = config.script_mut();
                 script.steps = forked(&script.steps, &playhead, deed);

@@ -228,7 +228,7 @@ impl Telling {
             let at = playhead.now();
             let begins = if at < until { at } else { from };
             let share = |ms: u64| ms * (until.0 - begins.0) / until.0.saturating_sub(from.0).max(1);
-            playhead.play_part(Part { from: Some(begins), until: Some(until), lasts_ms: lasts_ms.map(share) });
+            playhead.ask_for_part(Part { from: Some(begins), until: Some(until), lasts_ms: lasts_ms.map(share) });
         })
     }
 

@@ -12,13 +12,14 @@ use yew::prelude::*;
 use super::moment::{Asked, City, Feeling, Held, Moment, Server};
 use super::settings::SITES;
 use super::words;
+use crate::browser::IS_LIVE;
 use crate::experiment::scene::System;
 use crate::ui::cluster::{briefly, fitting, still_marks};
 use crate::ui::cluster_layout::{Layout, Place, Size};
 use crate::ui::crash_rows::{machine, text};
 use crate::ui::desk::Desk;
 use crate::ui::face::{Mood, person};
-use crate::ui::play::{IS_LIVE, Playhead};
+use crate::ui::play::Playhead;
 
 /// The room of a picture.
 const WIDE: Size = Size { width: 272, height: 432 };

@@ -9,6 +9,7 @@ use super::moment::Moment;
 use super::run::FamiliesRun;
 use super::settings::FamiliesConfig;
 use super::words;
+use crate::browser::IS_LIVE;
 use crate::experiment::scene::{Scene, System, Visit, end, films, use_run, use_scene};
 use crate::experiment::script::Scripted;
 use crate::experiment::words as labels;
@@ -19,7 +20,6 @@ use crate::living;
 use crate::ui::cluster::{Cluster, animated, still_marks};
 use crate::ui::narrow::Room;
 use crate::ui::panel::nothing;
-use crate::ui::play::IS_LIVE;
 
 type FamiliesScene = Scene<FamiliesConfig>;
 

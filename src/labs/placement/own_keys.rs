@@ -14,7 +14,7 @@ use yew::prelude::*;
 use super::settings::{OWN_BYTES_MAX, PlacementConfig, Source};
 use super::view::PlacementState;
 use super::words;
-use crate::browser::storage;
+use crate::browser::{IS_LIVE, storage};
 use crate::link::shortened;
 use crate::ui::notice::notice;
 use crate::ui::own_keys_field::{OwnKeysField, Taken, account, written};
@@ -64,7 +64,7 @@ pub fn of(config: &PlacementConfig) -> Option<Rc<OwnKeys>> {
 /// A long list that was taken before the page was loaded again.
 fn in_tab(name: &str) -> Option<Rc<OwnKeys>> {
     // Pages and tests are also drawn where there is no browser.
-    let is_there = cfg!(target_arch = "wasm32") && storage::read_in_tab(IN_TAB[0]).as_deref() == Some(name);
+    let is_there = IS_LIVE && storage::read_in_tab(IN_TAB[0]).as_deref() == Some(name);
     let text = is_there.then(|| storage::read_in_tab(IN_TAB[1]))??;
     Some(keep(read(&text), "")).filter(|own| own.name == name)
 }

@@ -11,10 +11,10 @@ use super::panels::by_load;
 use super::run::{QueuesRun, Sampling, Working};
 use super::settings::QueuesConfig;
 use super::words;
+use crate::browser::IS_LIVE;
 use crate::kit::later::later;
 use crate::kit::queue_stage::{QueuePicture, use_stage};
 use crate::ui::face::Mood;
-use crate::ui::play::IS_LIVE;
 use crate::ui::queue::{Queue, queue};
 use crate::work::{self, use_work};
 

@@ -88,7 +88,7 @@ fn use_is_set(site: &Site) -> UseStateHandle<bool> {
 #[hook]
 fn use_drawn_seed(is_named: bool) -> Option<u64> {
     // A prerendered page is the same with each build.
-    let is_drawn = !is_named && cfg!(target_arch = "wasm32");
+    let is_drawn = !is_named && browser::IS_LIVE;
     *use_memo(is_drawn, |is_drawn| is_drawn.then(browser::new_seed).flatten())
 }
 

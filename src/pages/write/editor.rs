@@ -45,7 +45,7 @@ pub struct EditorProps {
 #[component]
 pub fn Editor(EditorProps { program, fault, on_input }: &EditorProps) -> Html {
     // In a prerendered page nobody listens yet: what is typed there would be lost.
-    let readonly = !cfg!(target_arch = "wasm32");
+    let readonly = !browser::IS_LIVE;
     // Whether Tab indents.
     let is_writing = use_memo((), |()| Cell::new(false));
     // The line of the caret, from 1.

@@ -14,6 +14,7 @@
 use faultline_script::ladder::LADDER;
 
 use super::draft::Task;
+use crate::browser::IS_LIVE;
 use crate::embed;
 use crate::store::text::{Browser, Storage};
 
@@ -36,11 +37,7 @@ pub struct Kept {
 impl Kept {
     /// What this browser remembers; nothing while a page is rendered natively, and in a frame that may keep nothing.
     pub fn of(task: &Task) -> Kept {
-        if cfg!(target_arch = "wasm32") && !embed::keeps_nothing() {
-            Kept::read(&Browser, &task.id())
-        } else {
-            Kept::default()
-        }
+        if IS_LIVE && !embed::keeps_nothing() { Kept::read(&Browser, &task.id()) } else { Kept::default() }
     }
 
     /// Has this browser remember it. Where it cannot, the link of the page still holds the program.

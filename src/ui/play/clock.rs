@@ -10,9 +10,8 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use yew::prelude::*;
 
-use super::IS_LIVE;
 use super::speed::own_speed;
-use crate::browser;
+use crate::browser::{self, IS_LIVE};
 use crate::ui::film::Film;
 
 /// The shortest and the longest pause between two renderings while playing, in milliseconds.
@@ -110,11 +109,11 @@ impl Clock {
             self.is_playing.set(false);
             self.at.set(at);
         }
-        if let Some(part) = self.asked.take() {
-            self.begin_part(part);
-        }
         self.at.set(self.at.get().min(self.end()));
-        self.drawn_at.set(self.at.get());
+        match self.asked.take() {
+            Some(part) => self.begin_part(part),
+            None => self.drawn_at.set(self.at.get()),
+        }
     }
 
     /// Plays a part of the run; where motion is unwelcome it only shows how it ends.
@@ -134,8 +133,8 @@ impl Clock {
         self.drawn_at.set(self.at.get());
     }
 
-    /// See [`super::Playhead::play_part`].
-    pub fn play_part(&self, part: Part) {
+    /// See [`super::Playhead::ask_for_part`].
+    pub fn ask_for_part(&self, part: Part) {
         if IS_LIVE {
             self.asked.set(Some(part));
             self.redraw();

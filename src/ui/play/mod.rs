@@ -19,9 +19,7 @@ use self::clock::Clock;
 pub use self::clock::Part;
 pub use self::speed::speeds;
 use super::film::Film;
-
-/// Whether something can move here. Elsewhere, in prerendered pages, all stands where it is.
-pub const IS_LIVE: bool = cfg!(target_arch = "wasm32");
+use crate::browser::IS_LIVE;
 
 /// The playhead, as it was when its component was rendered.
 #[derive(Clone)]
@@ -141,12 +139,12 @@ impl Playhead {
         Callback::from(move |()| clock.replay_soon())
     }
 
-    /// Plays a part of the run that is there at the next rendering.
-    pub fn play_part(&self, part: Part) {
-        self.clock.play_part(part);
+    /// From a handler: asks for a rendering, and plays a part of the run that is there by then.
+    pub fn ask_for_part(&self, part: Part) {
+        self.clock.ask_for_part(part);
     }
 
-    /// Plays a part of the run from this rendering on, before anything of it is drawn.
+    /// Within a rendering: plays a part of the run from now on, before anything of it is drawn.
     pub fn playing(self, part: Part) -> Playhead {
         if IS_LIVE {
             self.clock.begin_part(part);

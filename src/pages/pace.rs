@@ -85,10 +85,12 @@ struct ExamFieldProps {
 /// The day of an exam, if there is one to come.
 #[component]
 fn ExamField(ExamFieldProps { handle, today }: &ExamFieldProps) -> Html {
-    // What is no such day yet. Each rendering writes the field, and would take it away.
-    let draft = use_state(|| None);
+    // What is no such day yet, and the day that it was typed over. Each rendering writes the field, and would take it
+    // away. A day from elsewhere, such as another tab, may do so.
+    let draft = use_state(|| None::<(String, Option<Day>)>);
     let exam = handle.progress.pace.exam.filter(|exam| exam > today);
-    let value = (*draft).clone().or_else(|| exam.map(|exam| exam.to_string()));
+    let typed = (*draft).clone().filter(|(_, over)| *over == exam).map(|(typed, _)| typed);
+    let value = typed.or_else(|| exam.map(|exam| exam.to_string()));
     let handle = handle.clone();
     let onchange = Callback::from(move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
@@ -100,7 +102,7 @@ fn ExamField(ExamFieldProps { handle, today }: &ExamFieldProps) -> Html {
             // It says so itself, but not while a year is being typed, which begins as 0002.
             field.report_validity();
         }
-        draft.set((!is_valid).then_some(value));
+        draft.set((!is_valid).then_some((value, exam)));
     });
     html! {
         <label class="field">

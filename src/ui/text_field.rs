@@ -37,6 +37,9 @@ pub struct TextFieldProps {
     /// Whether the text may have several lines.
     #[prop_or_default]
     pub is_long: bool,
+    /// Whether it takes digits only: a phone then offers its keys for numbers.
+    #[prop_or_default]
+    pub is_numeric: bool,
     #[prop_or(60)]
     pub chars_max: u32,
 }
@@ -101,6 +104,7 @@ pub fn TextField(props: &TextFieldProps) -> Html {
     let described_by = if fault.is_some() { fault_id.clone() } else { hint_id.clone() };
     let (id, is_invalid) = (props.id, fault.is_some().to_string());
     let chars_max = props.chars_max.to_string();
+    let inputmode = props.is_numeric.then_some("numeric");
     html! {
         <div class="field">
             <label for={id}>{ props.label }</label>
@@ -109,7 +113,8 @@ pub fn TextField(props: &TextFieldProps) -> Html {
                     {onchange} aria-invalid={is_invalid} aria-describedby={described_by} />
             } else {
                 <input {id} type="text" spellcheck="false" autocapitalize="off" autocomplete="off" maxlength={chars_max}
-                    {value} {readonly} {oninput} {onchange} aria-invalid={is_invalid} aria-describedby={described_by} />
+                    {inputmode} {value} {readonly} {oninput} {onchange} aria-invalid={is_invalid}
+                    aria-describedby={described_by} />
             }
             <div id={fault_id} class="fault" role="status">{ fault.clone().unwrap_or_default() }</div>
             <p id={hint_id} class="hint" hidden={fault.is_some() || props.hint.is_empty()}>{ &props.hint }</p>

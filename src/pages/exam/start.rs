@@ -232,7 +232,8 @@ fn seed_field(start: &Start) -> Html {
     });
     html! {
         <div class="seed">
-            <TextField id="seed" label="Seed" value={start.blueprint.seed.to_string()} {read} {on_give} chars_max=16 />
+            <TextField id="seed" label="Seed" value={start.blueprint.seed.to_string()} {read} {on_give}
+                is_numeric=true chars_max=16 />
             <button type="button" onclick={on_draw}>{ "Other questions" }</button>
         </div>
     }

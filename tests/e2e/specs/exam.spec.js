@@ -77,6 +77,7 @@ test("the link of an exam leads to its door, and only who set it changes it", as
   await expect(page.getByText("It is no fair way to grade people at home.")).toBeVisible();
   await page.getByRole("button", { name: "Change this exam" }).click();
   await expect(page.getByRole("textbox", { name: "Seed" })).toHaveValue("7");
+  await expect(page.getByRole("textbox", { name: "Seed" })).toHaveAttribute("inputmode", "numeric");
   await page.getByRole("button", { name: "Other questions" }).click();
   // Who sets an exam goes on setting it, although its link stands in the address by now.
   await expect(page.getByRole("textbox", { name: "Seed" })).not.toHaveValue("7");

@@ -228,6 +228,17 @@ test("an exam's day says how many cards are new, and the forecast shows both", a
   await expect(page.getByText(/^0 due · [2-9]\d new$/)).toBeVisible();
 });
 
+test("a day that is past stays in its field until another tab names the exam's day", async ({ page, context }) => {
+  await study(page, { newADay: 5 });
+  await open(page, "progress/");
+  await page.getByLabel("Day of your exam").fill("2020-01-01");
+  const other = await context.newPage();
+  await open(other, "progress/");
+  await expect(page.getByLabel("Day of your exam")).toHaveValue("2020-01-01");
+  await other.getByLabel("Day of your exam").fill("2090-12-05");
+  await expect(page.getByLabel("Day of your exam")).toHaveValue("2090-12-05");
+});
+
 test("the progress page shows what was done, what is to come and how much is known", async ({ page }) => {
   await study(page, { reviews: [[RECALL, 9, "good"], [CHOICE, 3, "good"], [CHOICE, 0.01, "easy"]] });
   await open(page, "progress/");

@@ -23,6 +23,7 @@ pub use super::flying::still_marks;
 use super::flying::{message_at, moving_marks};
 use super::links::links;
 pub use super::marks::{Kind, Shape, legend};
+use super::panel::by_key;
 use super::plainly::named;
 use super::play::Playhead;
 use super::words;
@@ -186,9 +187,9 @@ fn drawing(cluster: &Cluster, layout: &Layout, at: Tick, desk: &Desk, marks: Htm
     html! {
         <svg class={classes!("cluster-picture", desk.cut().is_some().then_some("cutting"))} role="img"
             aria-label={format!("{}. {summary}", cluster.label)} viewBox={format!("0 0 {width} {height}")}>
-            { for layout.frames.iter().enumerate().map(site) }
+            { by_key(layout.frames.iter().enumerate().map(site)) }
             { links(cluster.film, layout, &state, desk) }
-            { for layout.places.iter().map(|place| card(place, cluster, &old, &state, at, desk)) }
+            { by_key(layout.places.iter().map(|place| card(place, cluster, &old, &state, at, desk))) }
             { marks }
         </svg>
     }

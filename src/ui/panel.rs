@@ -25,6 +25,12 @@ fn keyed(text: AttrValue) -> Html {
     html! { <span key={text.to_string()}>{ text }</span> }
 }
 
+/// Things with keys, in a list of their own. Among siblings without keys, Yew would match them by their places from the
+/// end: one more or less, and it builds all of them anew, and all that stands before them.
+pub fn by_key(items: impl Iterator<Item = Html>) -> Html {
+    items.collect()
+}
+
 /// A message, in which backticks enclose what was typed or is to be typed.
 pub fn message(text: &str) -> Html {
     let parts: Vec<&str> = text.split('`').collect();

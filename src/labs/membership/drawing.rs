@@ -14,7 +14,7 @@ use crate::ui::cluster_state::ClusterState;
 use crate::ui::crash_rows::{machine, text};
 use crate::ui::desk::Desk;
 use crate::ui::face::{Mood, Speaker, says};
-use crate::ui::panel::nothing;
+use crate::ui::panel::{by_key, nothing};
 use crate::ui::words::called;
 
 /// A moment of a run.
@@ -115,7 +115,7 @@ pub fn picture(moment: &Moment, is_tall: bool, desk: &Desk) -> Html {
         <svg {class} role="img" aria-label={words::picture(moment)} viewBox={format!("0 0 {width} {height}")}>
             { cracks(&plan, moment) }
             { flags(&plan, moment) }
-            { for (0..n).map(|at| server(&plan, moment, at, desk)) }
+            { by_key((0..n).map(|at| server(&plan, moment, at, desk))) }
             { death_count(&plan, moment) }
             { legend(&plan) }
             <g class="links"><path class="drawn" d={drawn} /></g>

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::words;
 use crate::ui::crash_rows::{machine_of_lines, text};
 use crate::ui::face::{Mood, Speaker, person, says};
-use crate::ui::panel::nothing;
+use crate::ui::panel::{by_key, nothing};
 
 /// So many lines of the log, and so many rows of a table are drawn. The lists below the picture have all.
 const LINES_MAX: usize = 3;
@@ -60,7 +60,7 @@ pub fn drawing(outcome: &ReplayOutcome, is_narrow: bool) -> Html {
             <path {class} d={(0..n).map(way).collect::<String>()} />
             { frame.ana(outcome, leader) }
             { frame.server(outcome, 0, &outcome.leader, leader, each) }
-            { for (0..).zip(&outcome.followers).map(copy) }
+            { by_key((0..).zip(&outcome.followers).map(copy)) }
             { text(agree, [if is_narrow { 62 } else { leader[0] }, leader[1] + each / 2 + below], size, verdict) }
         </svg>
     }
@@ -126,14 +126,14 @@ impl Frame {
         let more = if n_more > 0 { words::more(n_more) } else { String::new() };
         let paper_path = format!("M{inner} {}h{room}v{}h-{room}z", paper[0], paper[1]);
         html! {
-            <g class="server">
+            <g key={replica} class="server">
                 { machine_of_lines([x, y], [width, height], if is_tall { 2 } else { 4 }) }
                 { text("start name", [left + 12, top + name * 11 / 10], name, words::letter(replica)) }
                 { text("start soft", [left + 16 + name, top + name * 11 / 10], row, role) }
                 <path class="paper" d={paper_path} />
-                { for written }
-                { for head }
-                { for rows }
+                { by_key(written) }
+                { by_key(head) }
+                { by_key(rows) }
                 { text("soft", [x, top + height - 10], line, more) }
             </g>
         }

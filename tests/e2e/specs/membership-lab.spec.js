@@ -23,6 +23,15 @@ test("a server's messages are held up by hand, and the link says so", async ({ p
   await expect(page.getByRole("button", { name: "Let its messages through" })).toBeVisible();
 });
 
+test("one server more leaves the others in the picture as they are", async ({ page }) => {
+  await begin(page, `${LAB}?servers=4&do=`);
+  const servers = page.locator(".beliefs-picture .server");
+  const first = await servers.first().elementHandle();
+  await page.getByRole("slider", { name: "Servers", exact: true }).press("ArrowRight");
+  await expect(servers).toHaveCount(5);
+  expect(await first.evaluate((server) => server.isConnected)).toBe(true);
+});
+
 test("a thousand servers suspect a crash as soon, and declare it later", async ({ page }) => {
   await open(page, LAB);
   const larger = page.getByRole("region", { name: "More servers" });

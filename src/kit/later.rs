@@ -168,7 +168,7 @@ pub fn use_ahead<T: 'static>(later: &'static Later<T>, _is_needed: bool) -> Comi
     use_later(later)
 }
 
-/// Fetches a part once it is needed, or ahead of that when the page has stood for a moment.
+/// Fetches a part once it is needed, or ahead of that when the page has stood for a moment and nobody saves data.
 #[cfg(feature = "split")]
 #[hook]
 pub fn use_ahead<T: 'static>(later: &'static Later<T>, is_needed: bool) -> Coming<T> {
@@ -177,7 +177,7 @@ pub fn use_ahead<T: 'static>(later: &'static Later<T>, is_needed: bool) -> Comin
     use_effect_with((), move |()| {
         // If it does not come, it is asked for again when it is needed.
         let fetch = move || yew::platform::spawn_local(async { drop((later.fetch)().await) });
-        let timer = gloo::timers::callback::Timeout::new(AHEAD_MS, fetch);
+        let timer = (!crate::browser::saves_data()).then(|| gloo::timers::callback::Timeout::new(AHEAD_MS, fetch));
         move || drop(timer)
     });
     let loading = use_fetching(is_needed, !is_needed || later.here.get().is_some(), later.fetch);

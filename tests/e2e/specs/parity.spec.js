@@ -1,4 +1,5 @@
-// The program that readers get, cut and shrunk, comes to the same results as the native one, to the last letter.
+// The program that readers get, cut and shrunk, comes to the same results as the native one: to its fingerprints, and
+// to each line of its reports, in their order.
 import { readFileSync } from "node:fs";
 import { expect, open, STILL, test } from "../support/faultline.js";
 
@@ -19,6 +20,16 @@ function taken(name) {
   return text;
 }
 
+/** Those of the wanted lines that do not follow one another among the lines. */
+function missing(wanted, lines) {
+  let next = 0;
+  return wanted.filter((line) => {
+    const at = lines.indexOf(line, next);
+    if (at >= 0) next = at + 1;
+    return at < 0;
+  });
+}
+
 for (const lab of new Set(KEPT.map(({ lab }) => lab))) {
   test(`${lab} comes to its native fingerprints and reports`, async ({ page }) => {
     test.slow();
@@ -32,7 +43,7 @@ for (const lab of new Set(KEPT.map(({ lab }) => lab))) {
         expect(await page.evaluate(taken, "link"), query).toMatch(new RegExp(`trace=\\d+\\.${fingerprint}$`));
         // The page's report has the run's log, too.
         const lines = (await page.evaluate(taken, "report")).split("\n");
-        expect(report.trimEnd().split("\n").filter((line) => !lines.includes(line)), query).toEqual([]);
+        expect(missing(report.trimEnd().split("\n"), lines), query).toEqual([]);
       }).toPass({ intervals: [50, 100, 250], timeout: 30_000 });
     }
   });

@@ -11,7 +11,7 @@
 //! build keeps the last good one. A development build skips the shrinking and what nobody looks at while developing.
 
 use crate::{
-    check, course, limits, load, offline, program, setup, shell, single, site,
+    check, course, licences, limits, load, offline, program, setup, shell, single, site,
     sizes::{Size, gzip, kilobytes},
 };
 use anyhow::{Context, Result, ensure};
@@ -204,10 +204,10 @@ fn template(kind: Kind) -> Result<String> {
 /// Copies our scripts and style sheets, and puts the modules of others beside those that import them.
 fn copy_static(sources: &Path) -> Result<()> {
     let from = crate::root().join("static");
-    for path in site::files(&from)? {
+    for path in site::files(&from)?.into_iter().filter(|path| !path.starts_with(licences::OF_FONTS)) {
         copy(&from.join(&path), &sources.join("static").join(&path))?;
     }
-    copy(&crate::root().join("LICENSE"), &sources.join("static/root/LICENSE.txt"))?;
+    fs::write(sources.join("static/root/LICENSE.txt"), licences::of_site()?).context("cannot write LICENSE.txt")?;
     for (name, file) in setup::script_modules() {
         copy(&file, &sources.join("static").join(format!("{name}.js")))?;
     }

@@ -16,6 +16,7 @@ mod course;
 mod develop;
 mod html;
 mod install;
+mod licences;
 mod limits;
 mod load;
 mod names;

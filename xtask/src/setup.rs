@@ -272,6 +272,17 @@ pub fn script_modules() -> Vec<(&'static str, PathBuf)> {
     files.map(module).to_vec()
 }
 
+/// The same modules by name, each with the file of its licence.
+pub fn script_licences() -> impl Iterator<Item = (String, PathBuf)> {
+    // Who offers two licences has the MIT licence under a name of its own.
+    let licence = |name: &str| {
+        let [mit, only] =
+            ["LICENSE-MIT", "LICENSE"].map(|file| scripts_folder().join("node_modules").join(name).join(file));
+        if mit.exists() { mit } else { only }
+    };
+    script_modules().into_iter().map(move |(name, _)| (name.to_owned(), licence(name)))
+}
+
 /// Where the hash rings of npm are installed.
 pub fn rings_folder() -> PathBuf {
     tools_folder("rings")

@@ -1,14 +1,14 @@
 //! Measurements, as Markdown tables: bytes of the first load, time to first paint and to interactive, how fast the
 //! model is ([`model`], [`rings`], [`queues`]), how large a deck may be ([`decks`]), how smooth the quorum lab
 //! ([`quorum`]), how soon frames in other pages are of use ([`frames`]), how long a move to another page takes
-//! ([`moves`]). A page of any make can be measured beside ours ([`beside`]).
+//! ([`moves`]), how quick the search is ([`search`]). A page of any make can be measured beside ours ([`beside`]).
 //!
 //! Each value stands beside what it is compared with: a limit, or an empty Yew application built by the same steps. The
 //! first load is measured for every page, and compared further for one page of each part of the program. All values are
 //! for people to judge, because times depend on the machine and on what else it does; what the build refuses stands in
 //! [`limits`]. A ratio is of the value to what stands beside it: small is good for bytes and times, great for rates.
 //!
-//! A further measurement is a function that returns [`Row`]s, and one line in [`run`].
+//! A further measurement is a function that returns [`Row`]s, and one line in one of the [`GROUPS`].
 
 mod beside;
 mod decks;
@@ -18,6 +18,7 @@ mod moves;
 mod queues;
 mod quorum;
 mod rings;
+mod search;
 
 use crate::{
     build, limits,
@@ -25,7 +26,7 @@ use crate::{
     program, serve, setup, shell,
     sizes::{Size, kilobytes},
 };
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use std::{
     collections::BTreeMap,
     fs,
@@ -41,37 +42,87 @@ struct Row {
     ratio: f64,
 }
 
-/// Measures everything and prints the table; with the folder of another page, only ours beside it.
-pub fn run(other: Option<&Path>) -> Result<()> {
-    setup::ensure(setup::SITE)?;
-    build::run(build::Plan::new(build::Kind::Release))?;
-    let dist = crate::root().join("dist");
-    if let Some(other) = other {
-        println!("\n{}", table(&beside::rows(&dist, other)?));
-        return Ok(());
-    }
-    let empty = build_empty_app()?;
+/// Measures something of the site in a folder.
+type Measure = fn(&Path) -> Result<Vec<Row>>;
 
-    println!("\nmeasuring …");
-    let sizes = load::sizes(&dist)?;
-    let loads = load::loads(&dist, &sizes)?;
+/// What can be measured alone, by its name on the command line.
+const GROUPS: [(&str, Measure); 5] = [
+    ("bytes", first_loads),
+    ("start", starts),
+    ("labs", |dist| quorum::rows(dist.to_path_buf())),
+    ("model", model_times),
+    ("search", |_| search::rows()),
+];
+
+/// What to measure.
+#[derive(Debug, Default, PartialEq)]
+pub struct Options {
+    /// Names of groups. All, if there is none and no other page either.
+    pub groups: Vec<String>,
+    /// The folder of another page to compare with.
+    pub beside: Option<PathBuf>,
+    /// Measure the `dist/` that is there.
+    pub no_build: bool,
+}
+
+impl Options {
+    fn has(&self, group: &str) -> bool {
+        self.groups.iter().any(|name| name == group) || self.groups.is_empty() && self.beside.is_none()
+    }
+}
+
+/// Whether a group has that name.
+pub fn is_group(name: &str) -> bool {
+    GROUPS.iter().any(|(group, _)| *group == name)
+}
+
+/// Measures, and prints each group's table as soon as it is there.
+pub fn run(options: &Options) -> Result<()> {
+    setup::ensure(setup::SITE)?;
+    if !options.no_build {
+        build::run(build::Plan::new(build::Kind::Release))?;
+    }
+    let dist = crate::root().join("dist");
+    ensure!(dist.join("index.html").exists(), "dist/ is not there; build it with `cargo xtask build`");
+    for (name, measure) in GROUPS.into_iter().filter(|(name, _)| options.has(name)) {
+        println!("\n=== {name} ===");
+        println!("\n{}", table(&measure(&dist)?));
+    }
+    if let Some(other) = &options.beside {
+        println!("\n=== beside {} ===", other.display());
+        println!("\n{}", table(&beside::rows(&dist, other)?));
+    }
+    Ok(())
+}
+
+fn first_loads(dist: &Path) -> Result<Vec<Row>> {
+    let empty = build_empty_app()?;
+    let sizes = load::sizes(dist)?;
+    let loads = load::loads(dist, &sizes)?;
     // The empty application is one page, where a site has its home.
     let empty_load = load::loads(&empty, &load::sizes(&empty)?)?.remove(0);
     let mut rows: Vec<Row> = loads.iter().map(budget_row).collect();
-    let of_parts: Vec<&Load> = loads.iter().filter(|load| stands_for_its_part(load)).collect();
-    rows.extend(of_parts.iter().flat_map(|own| byte_rows(own, &empty_load)));
+    rows.extend(loads.iter().filter(|load| stands_for_its_part(load)).flat_map(|own| byte_rows(own, &empty_load)));
     rows.push(words_row(&sizes, &loads[0]));
-    rows.extend(time_rows(dist.clone(), empty, &of_parts)?);
-    rows.extend(moves::rows(dist.clone())?);
+    Ok(rows)
+}
+
+fn starts(dist: &Path) -> Result<Vec<Row>> {
+    let loads = load::loads(dist, &load::sizes(dist)?)?;
+    let pages: Vec<&Load> = loads.iter().filter(|load| stands_for_its_part(load)).collect();
+    let mut rows = time_rows(dist.to_path_buf(), build_empty_app()?, &pages)?;
+    rows.extend(moves::rows(dist.to_path_buf())?);
+    rows.extend(frames::rows(dist)?);
+    Ok(rows)
+}
+
+fn model_times(dist: &Path) -> Result<Vec<Row>> {
     let programs = model::compile()?;
-    rows.extend(model::rows(&programs)?);
+    let mut rows = model::rows(&programs)?;
     rows.extend(rings::rows(&programs)?);
     rows.extend(queues::rows(&programs)?);
-    rows.extend(decks::rows(&programs, dist.clone())?);
-    rows.extend(frames::rows(&dist)?);
-    rows.extend(quorum::rows(dist)?);
-    println!("\n{}", table(&rows));
-    Ok(())
+    rows.extend(decks::rows(&programs, dist.to_path_buf())?);
+    Ok(rows)
 }
 
 fn table(rows: &[Row]) -> String {
@@ -212,6 +263,18 @@ mod tests {
         assert_eq!(numbers.get("own-paint-1x"), Some(&12.5));
         assert_eq!(numbers.get("wasm"), Some(&3.0));
         assert_eq!(numbers.len(), 2);
+    }
+
+    #[test]
+    fn all_groups_are_measured_unless_something_is_named() {
+        let asked = |groups: &[&str], beside: Option<&str>| -> Vec<&str> {
+            let groups = groups.iter().map(ToString::to_string).collect();
+            let options = Options { groups, beside: beside.map(PathBuf::from), no_build: false };
+            GROUPS.iter().map(|(name, _)| *name).filter(|name| options.has(name)).collect()
+        };
+        assert_eq!(asked(&[], None), ["bytes", "start", "labs", "model", "search"]);
+        assert_eq!(asked(&["search", "labs"], Some("other")), ["labs", "search"]);
+        assert!(asked(&[], Some("other")).is_empty());
     }
 
     fn page(address: &str, gzip: u64) -> Load {

@@ -5,7 +5,7 @@
 //! by the hash of its bytes, the app's own `prerender` program writes the pages, and [`check`] refuses a site that is
 //! not whole.
 //!
-//! Left out: a command-line library. There are five commands and four options, and whatever is compiled here comes
+//! Left out: a command-line library. There are five commands and a few options, and whatever is compiled here comes
 //! before the first word of progress.
 
 mod bench;
@@ -48,8 +48,12 @@ cargo xtask <command>
                                       the groups named, or all but `browser` (daily) and `archive` (for a release);
                                       `test e2e -- <arguments>` hands them to Playwright;
                                       `--no-build` tests the dist/ that is there
-  bench                               bytes of the first load, start-up times, speed of the model and of the quorum lab
-        [--beside FOLDER]             only how soon the quorum lab can be used, beside the page in that folder
+  bench [bytes|start|labs|model|search]...
+                                      measure the groups named, or all: first loads, how soon pages can be used,
+                                      controls and long runs, the model, the search beside stateright's;
+                                      `--no-build` measures the dist/ that is there
+        [--beside FOLDER]             how soon the quorum lab can be used, beside the page in that folder;
+                                      then only the groups named
   setup                               install what is missing, and list what is there
 
 Every command sets up what it needs; CONTRIBUTING.md says more.";
@@ -60,7 +64,7 @@ enum Command {
     Serve { port: u16 },
     Build(Plan),
     Test(test::Options),
-    Bench { beside: Option<PathBuf> },
+    Bench(bench::Options),
     Setup,
     Help,
 }
@@ -71,7 +75,7 @@ fn main() -> ExitCode {
         Command::Serve { port } => serve::run(port),
         Command::Build(plan) => build::run(plan),
         Command::Test(options) => test::run(&options),
-        Command::Bench { beside } => bench::run(beside.as_deref()),
+        Command::Bench(options) => bench::run(&options),
         Command::Setup => setup::run(),
         Command::Help => {
             println!("{USAGE}");
@@ -100,7 +104,7 @@ fn parse(arguments: &[String]) -> Result<Command> {
         "serve" => Command::Serve { port: 8080 },
         "build" => Command::Build(Plan::new(Kind::Release)),
         "test" => Command::Test(test::Options { playwright: passed_on.to_vec(), ..test::Options::default() }),
-        "bench" => Command::Bench { beside: None },
+        "bench" => Command::Bench(bench::Options::default()),
         "setup" => Command::Setup,
         "help" | "--help" | "-h" => Command::Help,
         other => bail!("there is no command `{other}`\n\n{USAGE}"),
@@ -119,7 +123,9 @@ fn parse(arguments: &[String]) -> Result<Command> {
                 let (url, path) = parse_site_url(rest.next())?;
                 (plan.site_url, plan.base_path) = (Some(url), path);
             }
-            (Command::Bench { beside }, "--beside") => *beside = Some(parse_page_folder(rest.next())?),
+            (Command::Bench(options), "--beside") => options.beside = Some(parse_page_folder(rest.next())?),
+            (Command::Bench(options), "--no-build") => options.no_build = true,
+            (Command::Bench(options), group) if bench::is_group(group) => options.groups.push(group.to_owned()),
             (Command::Test(options), "--no-build") => options.no_build = true,
             (Command::Test(options), group) if test::Group::parse(group).is_some() => {
                 options.groups.extend(test::Group::parse(group));
@@ -201,6 +207,8 @@ mod tests {
         let url = "https://example.org/a/";
         let plan = Plan { base_path: "/a/".into(), site_url: Some(url.into()), ..release() };
         check(&format!("build --site-url {url}"), Ok(Command::Build(plan)));
+        let measured = bench::Options { groups: vec!["labs".into()], beside: None, no_build: true };
+        check("bench labs --no-build", Ok(Command::Bench(measured)));
         check(
             "test native e2e --no-build -- --grep lab",
             Ok(Command::Test(test::Options {

@@ -45,13 +45,8 @@ fn main() {
     checker.assert_properties();
     // Both count the beginning, too.
     let (ours, theirs) = (answer.n_runs as usize - 1, checker.state_count() - 1);
-
-    println!("| | transitions | time | transitions in a second |\n|---|---:|---:|---:|");
-    for (who, n, ms) in [("ours", ours, ours_ms), ("stateright", theirs, theirs_ms)] {
-        println!("| {who} | {n} | {ms:.1} ms | {:.0} k |", n as f64 / ms);
-    }
-    println!("{} different states", checker.unique_state_count());
     assert_eq!(ours, theirs, "the two models differ");
+    println!("transitions {ours}\nours-ms {ours_ms}\nstateright-ms {theirs_ms}");
 }
 
 /// Does the work, and keeps its milliseconds if they are the fewest so far.

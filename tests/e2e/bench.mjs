@@ -295,10 +295,9 @@ async function slides() {
 }
 
 async function timeouts() {
-  const page = await browser.newPage({ serviceWorkers: "block", viewport: { width: 1280, height: 800 } });
-  await page.goto(target);
-  await page.waitForFunction(() => document.documentElement.dataset.app === "ready");
-  await page.waitForTimeout(SETTLE_MS);
+  const page = await settled(target);
+  // What stands in a closed drawer follows late, and nobody can move it.
+  await page.click("[aria-controls=drawer-delay]");
   for (const slowdown of SLOWDOWNS) {
     await slow(page, slowdown);
     const given = Number(await page.inputValue("#timeout-ms"));

@@ -9,7 +9,7 @@ use crate::browser;
 use crate::content::Topic;
 use crate::store::{Pace, ProgressHandle};
 use crate::study::{Day, Schedule};
-use crate::ui::panel::{hint, select};
+use crate::ui::panel::{hint, nothing, select};
 use crate::ui::question::when;
 
 const RETENTIONS: [u16; 6] = [80, 85, 90, 92, 95, 97];
@@ -48,7 +48,8 @@ pub fn pace(handle: &ProgressHandle, schedule: Option<&Schedule>, topics: &[&'st
                 { choose("New cards a day", &NEW_A_DAY, present.new_a_day, "", |pace, to| pace.new_a_day = to) }
                 { schedule.map(|schedule| html! { <ExamField handle={handle.clone()} today={schedule.today} /> }) }
             </div>
-            { schedule.and_then(exam_plan).map(hint) }
+            // Always an element: with one more or less the fields above would be built anew, and lose the focus.
+            { schedule.and_then(exam_plan).map_or_else(nothing, hint) }
             { aim(handle, topics) }
             { hint("To know more of them, each is asked sooner: for 95 % after two fifths of the time that 90 % takes. \
                     A day starts at four in the morning.") }

@@ -228,9 +228,12 @@ test("an exam's day says how many cards are new, and the forecast shows both", a
   await expect(page.getByText(/^0 due · [2-9]\d new$/)).toBeVisible();
 });
 
-test("a day that is past stays in its field until another tab names the exam's day", async ({ page, context }) => {
+test("a day that is past stays in its field until another tab moves the exam", async ({ page, context }) => {
   await study(page, { newADay: 5 });
   await open(page, "progress/");
+  await page.getByLabel("Day of your exam").fill("2090-01-05");
+  await expect(page.getByText(/^Your exam is in/)).toBeVisible();
+  await expect(page.getByLabel("Day of your exam")).toBeFocused();
   await page.getByLabel("Day of your exam").fill("2020-01-01");
   const other = await context.newPage();
   await open(other, "progress/");

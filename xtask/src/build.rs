@@ -102,7 +102,7 @@ impl Plan {
 
 /// Builds `dist/` and prints what is in it, and what it weighs.
 pub fn run(plan: Plan) -> Result<()> {
-    setup::begin_build()?;
+    setup::begin_build(plan.kind.is_split())?;
     let start = Instant::now();
     let dev = plan.kind.is_dev();
     let plan = Plan { is_kept: plan.is_kept && !dev, ..plan };

@@ -8,12 +8,14 @@ use crate::{
     site::{self, short_hash},
 };
 use anyhow::{Context, Result};
-use std::{env, fs, path::PathBuf};
+use std::{env, fs, path::PathBuf, process::Command};
 
 /// The package's folder.
 const SOURCE: &str = "xtask/bundle";
-/// Cuts and binds.
-pub const BUNDLE: &str = "bundle";
+/// Makes the glue.
+pub const BIND: &str = "bind";
+/// Cuts the program into parts, and merges modules.
+pub const CUT: &str = "cut";
 /// Runs tests.
 pub const RUN_TESTS: &str = "run-tests";
 
@@ -36,12 +38,11 @@ pub fn find(tool: &str) -> Result<Option<String>> {
     Ok(runs.then(|| path.display().to_string()))
 }
 
-/// Compiles the tools; `more` goes to cargo. Each gets into the cache in one step: others may be looking for it.
-pub fn install(tools: &[&str], more: &[&str]) -> Result<()> {
+/// Compiles the tools; `more` goes to `cargo`. Each gets into the cache in one step: others may be looking for it.
+pub fn install(mut cargo: Command, tools: &[&str], more: &[&str]) -> Result<()> {
     let target = shell::target().join("bundle");
-    let mut cargo = shell::cargo();
     cargo.current_dir(crate::root().join(SOURCE)).env("CARGO_TARGET_DIR", &target);
-    shell::run_quietly(cargo.args(["build", "--locked"]).args(more), "compiling what cuts the program", "bundle")?;
+    shell::run_quietly(cargo.args(["build", "--locked"]).args(more), "compiling the tools of xtask/bundle", "bundle")?;
     for tool in tools {
         let path = path(tool)?;
         let part = path.with_extension(std::process::id().to_string());

@@ -54,7 +54,7 @@ impl Site {
 
     /// Builds what a change calls for. If it `is_light`, no source of the program has changed.
     pub fn build(&mut self, is_light: bool) -> Result<()> {
-        self.step(0, setup::begin_build)?;
+        self.step(0, || setup::begin_build(false))?;
         let texts = crate::root().join(build::WORK).join("texts");
         self.step(1, || {
             let mut cargo = shell::cargo();

@@ -87,8 +87,8 @@ pub fn pack(folder: &Path) -> Result<String> {
         }
     }
     fs::write(folder.join(MERGE), &merge)?;
-    let mut bundle = shell::command(bundler::path(bundler::BUNDLE)?);
-    shell::run(bundle.arg("--merge").arg(folder), "merging the program's modules")?;
+    let mut cut = shell::command(bundler::path(bundler::CUT)?);
+    shell::run(cut.arg("--merge").arg(folder), "merging the program's modules")?;
     for file in merge.lines().filter_map(|line| line.split_whitespace().next()) {
         compress(&folder.join(file))?;
     }

@@ -31,6 +31,8 @@ pub const GLUE: &str = "program/faultline.js";
 pub const PART_LOADER: &str = "program/__wasm_split.js";
 /// The main module.
 pub const MAIN: &str = "program/faultline_bg.wasm";
+/// The main module as the splitter leaves it in that folder, without glue.
+const UNBOUND: &str = "faultline.wasm";
 /// The folder in it of the program that runs what readers write, beside one page alone.
 pub const WORKER: &str = "worker/";
 /// The folder of the program that does long jobs. No page needs it: without it they are done on the page.
@@ -115,10 +117,18 @@ fn anonymous_paths() -> String {
 
 /// Makes what a browser loads from a wasm file.
 pub fn bundle(wasm: &Path, folder: &Path, is_split: bool) -> Result<()> {
-    setup::ensure_bundler()?;
-    let mut bundle = shell::command(bundler::path(bundler::BUNDLE)?);
-    bundle.arg(wasm).arg(folder).args(is_split.then_some("--split"));
-    shell::run(&mut bundle, "making the program's glue")
+    setup::ensure_bundler(is_split)?;
+    let bind = |wasm: &Path| {
+        let mut bind = shell::command(bundler::path(bundler::BIND)?);
+        shell::run(bind.arg(wasm).arg(folder).args(is_split.then_some("--split")), "making the program's glue")
+    };
+    if !is_split {
+        return bind(wasm);
+    }
+    shell::run(shell::command(bundler::path(bundler::CUT)?).arg(wasm).arg(folder), "cutting the program")?;
+    let main = folder.join(UNBOUND);
+    bind(&main)?;
+    fs::remove_file(&main).with_context(|| format!("cannot remove {}", main.display()))
 }
 
 /// Optimises all wasm files in a folder for size, on all cores.

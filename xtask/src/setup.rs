@@ -80,18 +80,25 @@ const NPM_SCRIPTS: Tool = Tool {
         install_packages("xtask/scripts", &scripts_folder(), "installing what reads workbooks and makes QR codes")
     },
 };
-const BUNDLER: Tool = Tool {
-    name: "what cuts the program",
-    find: || bundler::find(bundler::BUNDLE),
+/// With the lowest priority: the program beside it ends with a long step on one core, which leaves the others free.
+const BINDER: Tool = Tool {
+    name: "what makes the glue",
+    find: || bundler::find(bundler::BIND),
     effort: "about 2 minutes on 2 cores, once for this machine",
-    install: || bundler::install(&[bundler::BUNDLE], &[]),
+    install: || bundler::install(shell::patient_cargo(), &[bundler::BIND], &[]),
 };
-/// The other tool comes along, because both are made of the same packages.
+/// What makes the glue comes along with this tool and the next, because it is made of the same packages.
+const CUTTER: Tool = Tool {
+    name: "what cuts the program",
+    find: || bundler::find(bundler::CUT),
+    effort: "about 2 minutes on 2 cores, once for this machine",
+    install: || bundler::install(shell::cargo(), &[bundler::BIND, bundler::CUT], &["--features", "cut"]),
+};
 const TEST_RUNNER: Tool = Tool {
     name: "what runs wasm tests",
     find: || bundler::find(bundler::RUN_TESTS),
     effort: "about 3 minutes on 2 cores, once for this machine",
-    install: || bundler::install(&[bundler::BUNDLE, bundler::RUN_TESTS], &["--features", "tests"]),
+    install: || bundler::install(shell::cargo(), &[bundler::BIND, bundler::RUN_TESTS], &["--features", "tests"]),
 };
 const E2E: Tool = Tool {
     name: "Playwright and axe (npm)",
@@ -142,7 +149,7 @@ const PYTHON: Tool = Tool { name: "Python", find: find_python, effort: "", insta
 /// Sets up everything and lists it.
 pub fn run() -> Result<()> {
     let mut seen: Vec<&str> = Vec::new();
-    for tool in [LINT, BROWSER, BUILD, &[BUNDLER], SITE, RINGS, QUEUES].into_iter().flatten() {
+    for tool in [LINT, BROWSER, BUILD, &[CUTTER, BINDER], SITE, RINGS, QUEUES].into_iter().flatten() {
         if !seen.contains(&tool.name) {
             seen.push(tool.name);
             let found = ensure_one(tool)?;
@@ -157,20 +164,20 @@ pub fn ensure(tools: &[Tool]) -> Result<()> {
     tools.iter().try_for_each(|tool| ensure_one(tool).map(drop))
 }
 
-/// Installs what a build needs. What cuts the program takes minutes, and is needed only once that is compiled: it is
-/// begun beside this thread, and [`ensure_bundler`] waits for it.
-pub fn begin_build() -> Result<()> {
+/// Installs what a build needs. What binds the program, and cuts one that `is_split`, takes minutes. It is needed only
+/// once the program is compiled, so it is begun beside this thread, and [`ensure_bundler`] waits for it.
+pub fn begin_build(is_split: bool) -> Result<()> {
     ensure(BUILD)?;
     // Whoever waits for it tries again, and hears why it fails.
-    shell::beside(ensure_bundler);
+    shell::beside(move || ensure_bundler(is_split));
     Ok(())
 }
 
-/// Installs what cuts the program, or waits for the thread that does.
-pub fn ensure_bundler() -> Result<()> {
+/// Installs what binds the program, and cuts one that `is_split`; or waits for the thread that does.
+pub fn ensure_bundler(is_split: bool) -> Result<()> {
     static TURN: Mutex<()> = Mutex::new(());
     let _turn = TURN.lock();
-    ensure(&[BUNDLER])
+    ensure(if is_split { &[CUTTER, BINDER] } else { &[BINDER] })
 }
 
 fn ensure_one(tool: &Tool) -> Result<String> {

@@ -194,7 +194,7 @@ pub fn run(options: &Options) -> Result<()> {
 /// Makes the program, and sets up what the steps after it need: nobody else does so meanwhile.
 fn program() -> Result<Program> {
     setup::ensure(setup::SITE)?;
-    setup::begin_build()?;
+    setup::begin_build(Kind::Release.is_split())?;
     let start = Instant::now();
     let parts = build::program(Kind::Release)?;
     Ok(Program { parts, time: start.elapsed() })

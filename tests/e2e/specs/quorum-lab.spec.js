@@ -59,11 +59,13 @@ test("predict first: the choice locks, and the run answers", async ({ page }) =>
 
 test("a deed at the playhead forks the run, and can be undone", async ({ page }) => {
   await open(page, link("lat=2ms&at=10ms&do=0 write c0 r0 x=1;20 write c0 r0 x=2;40 read c1 r1 x"));
-  const { steps, log } = lab(page);
+  const { steps, log, playhead } = lab(page);
   const menu = await menuOf(page, "r2");
   await menu.getByRole("button", { name: "Crash" }).click();
   await expect(steps).toHaveValue("0 write c0 r0 x=1\n10 crash r2\n20 write c0 r0 x=2\n40 read c1 r1 x");
   await expect(menu.getByRole("button", { name: "Restart" })).toBeFocused();
+  // The log is out of sight, where it follows only once the run stands still.
+  await playhead.press("End");
   await expect(log).toContainText("crash r2");
   await page.getByRole("button", { name: "Undo" }).click();
   await expect(steps).toHaveValue("0 write c0 r0 x=1\n20 write c0 r0 x=2\n40 read c1 r1 x");

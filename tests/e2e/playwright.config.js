@@ -1,9 +1,14 @@
 // The built site in a nested folder of Python's plain web server: no rewrite rules, no special types, no compression.
 // `cargo xtask test e2e` prepares the folder and sets the FAULTLINE_ variables; `-- <arguments>` are passed on to here.
+//
+// FAULTLINE_SUITE=smoke    runs smoke/ (for the development build) instead of specs/ (for the release build)
+// FAULTLINE_FLAKY_REPORT   names a file that receives the titles of tests that passed only on retry
+// FAULTLINE_FAIL_ON_FLAKY  makes such a test fail the run
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "@playwright/test";
 
 const { FAULTLINE_CHROME, FAULTLINE_NESTED, FAULTLINE_PORT, FAULTLINE_SERVER, FAULTLINE_SERVER_ROOT } = process.env;
+const { FAULTLINE_FAIL_ON_FLAKY, FAULTLINE_FLAKY_REPORT, FAULTLINE_SUITE } = process.env;
 if (!FAULTLINE_SERVER_ROOT) throw new Error("run these tests by `cargo xtask test e2e`");
 const PLAIN_HOST = fileURLToPath(new URL("support/plain_host.py", import.meta.url));
 const site = `http://127.0.0.1:${FAULTLINE_PORT}/${FAULTLINE_NESTED ? `${FAULTLINE_NESTED}/` : ""}`;
@@ -19,15 +24,19 @@ const flags = [
 ];
 if (process.getuid?.() === 0) flags.push("--no-sandbox");
 
+const reporter = [["list"]];
+if (FAULTLINE_FLAKY_REPORT) reporter.push(["./support/flaky-reporter.js", { outputFile: FAULTLINE_FLAKY_REPORT }]);
+
 export default defineConfig({
-  testDir: "specs",
+  testDir: FAULTLINE_SUITE === "smoke" ? "smoke" : "specs",
   outputDir: "test-results",
   workers: 2,
   fullyParallel: true,
   retries: 1, // a busy machine may starve a page once; the report names what passed only the second time as flaky
+  failOnFlakyTests: Boolean(FAULTLINE_FAIL_ON_FLAKY),
   forbidOnly: Boolean(process.env.CI),
   timeout: 60_000, // pages with hundreds of cards take axe a while
-  reporter: [["list"]],
+  reporter,
   use: {
     browserName: "chromium",
     baseURL: site,

@@ -1,13 +1,14 @@
-// Our memories are those of FSRS: a table, which the scheduler is held against natively, is what ts-fsrs gives.
+// Checks tests/native/fsrs.txt against ts-fsrs. The native tests check the scheduler against the same table.
+import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { test } from "node:test";
 import { fsrs, Rating } from "ts-fsrs";
-import { expect, test } from "../support/faultline.js";
 
 const TABLE = new URL("../../native/fsrs.txt", import.meta.url);
 const RATINGS = { again: Rating.Again, hard: Rating.Hard, good: Rating.Good, easy: Rating.Easy };
 const SCHEDULERS = [0.8, 0.9, 0.97].map((request_retention) => fsrs({ request_retention, enable_fuzz: false }));
 
-/** `rating days, rating days …: stability difficulty interval interval interval`, for the three retentions. */
+/** Formats a row as `rating days, rating days …: stability difficulty interval interval interval`. */
 function line(history) {
   let memory = null;
   for (const review of history.split(", ")) {
@@ -18,8 +19,8 @@ function line(history) {
   return `${history}: ${memory.stability.toFixed(6)} ${memory.difficulty.toFixed(6)} ${intervals.join(" ")}`;
 }
 
-test("the table of memories is what ts-fsrs gives", () => {
+test("the memory state table matches ts-fsrs", () => {
   const lines = readFileSync(TABLE, "utf8").trim().split("\n");
-  expect(lines.length).toBeGreaterThan(200);
-  expect(lines).toEqual(lines.map((text) => line(text.split(":")[0])));
+  assert.ok(lines.length > 200, `the table has only ${lines.length} rows`);
+  assert.deepEqual(lines, lines.map((text) => line(text.split(":")[0])));
 });

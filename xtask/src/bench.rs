@@ -1,30 +1,31 @@
 //! Measurements, as Markdown tables: bytes of the first load, time to first paint and to interactive, how fast the
 //! model is ([`model`], [`rings`], [`queues`]), how large a deck may be ([`decks`]), how smooth the quorum lab
-//! ([`quorum`]), how soon frames in other pages are of use ([`frames`]), how long a move to another page takes
-//! ([`moves`]), how quick the search is ([`search`]). A page of any make can be measured beside ours ([`beside`]).
+//! ([`labs`]), how soon frames in other pages are of use ([`embeds`]), how long a move to another page takes
+//! ([`navigation`]), how quick the search is ([`search`]). A page of any make can be measured beside ours ([`compare`]).
 //!
 //! Each value stands beside what it is compared with: a limit, or an empty Yew application built by the same steps. The
 //! first load is measured for every page, and compared further for one page of each part of the program. All values are
 //! for people to judge, because times depend on the machine and on what else it does; what the build refuses stands in
-//! [`limits`]. A ratio is of the value to what stands beside it: small is good for bytes and times, great for rates.
+//! [`size_budget`]. A ratio is of the value to what stands beside it: small is good for bytes and times, great for rates.
 //!
 //! A further measurement is a function that returns [`Row`]s, and one line in one of the [`GROUPS`].
 
-mod beside;
+mod compare;
 mod decks;
-mod frames;
+mod embeds;
+mod labs;
 mod model;
-mod moves;
+mod navigation;
 mod queues;
-mod quorum;
 mod rings;
 mod search;
 
 use crate::{
-    build, limits,
-    load::{self, Load},
-    program, serve, setup, shell,
+    build,
+    first_load::{self, Load},
+    serve, setup, shell, size_budget,
     sizes::{Size, kilobytes},
+    wasm,
 };
 use anyhow::{Context, Result, bail, ensure};
 use std::{
@@ -49,7 +50,7 @@ type Measure = fn(&Path) -> Result<Vec<Row>>;
 const GROUPS: [(&str, Measure); 5] = [
     ("bytes", first_loads),
     ("start", starts),
-    ("labs", |dist| quorum::rows(dist.to_path_buf())),
+    ("labs", |dist| labs::rows(dist.to_path_buf())),
     ("model", model_times),
     ("search", |_| search::rows()),
 ];
@@ -90,17 +91,17 @@ pub fn run(options: &Options) -> Result<()> {
     }
     if let Some(other) = &options.beside {
         println!("\n=== beside {} ===", other.display());
-        println!("\n{}", table(&beside::rows(&dist, other)?));
+        println!("\n{}", table(&compare::rows(&dist, other)?));
     }
     Ok(())
 }
 
 fn first_loads(dist: &Path) -> Result<Vec<Row>> {
     let empty = build_empty_app()?;
-    let sizes = load::sizes(dist)?;
-    let loads = load::loads(dist, &sizes)?;
+    let sizes = first_load::sizes(dist)?;
+    let loads = first_load::loads(dist, &sizes)?;
     // The empty application is one page, where a site has its home.
-    let empty_load = load::loads(&empty, &load::sizes(&empty)?)?.remove(0);
+    let empty_load = first_load::loads(&empty, &first_load::sizes(&empty)?)?.remove(0);
     let mut rows: Vec<Row> = loads.iter().map(budget_row).collect();
     rows.extend(loads.iter().filter(|load| stands_for_its_part(load)).flat_map(|own| byte_rows(own, &empty_load)));
     rows.push(words_row(&sizes, &loads[0]));
@@ -108,11 +109,11 @@ fn first_loads(dist: &Path) -> Result<Vec<Row>> {
 }
 
 fn starts(dist: &Path) -> Result<Vec<Row>> {
-    let loads = load::loads(dist, &load::sizes(dist)?)?;
+    let loads = first_load::loads(dist, &first_load::sizes(dist)?)?;
     let pages: Vec<&Load> = loads.iter().filter(|load| stands_for_its_part(load)).collect();
     let mut rows = time_rows(dist.to_path_buf(), build_empty_app()?, &pages)?;
-    rows.extend(moves::rows(dist.to_path_buf())?);
-    rows.extend(frames::rows(dist)?);
+    rows.extend(navigation::rows(dist.to_path_buf())?);
+    rows.extend(embeds::rows(dist)?);
     Ok(rows)
 }
 
@@ -146,9 +147,9 @@ fn build_empty_app() -> Result<PathBuf> {
     for name in ["index.html", "start.js"] {
         fs::copy(source.join(name), out.join(name)).with_context(|| format!("cannot copy {name}"))?;
     }
-    let folder = out.join(program::FOLDER);
-    program::bundle(&program::compile("empty-app", &source, false, &[])?, &folder, false)?;
-    program::shrink(&folder)?;
+    let folder = out.join(wasm::FOLDER);
+    wasm::bundle(&wasm::compile("empty-app", &source, false, &[])?, &folder, false)?;
+    wasm::shrink(&folder)?;
     Ok(out)
 }
 
@@ -175,7 +176,7 @@ fn stands_for_its_part(load: &Load) -> bool {
 }
 
 fn budget_row(own: &Load) -> Row {
-    bytes_row(format!("**first load of {}, gzip**", own.name()), own.total().gzip, "limit", limits::of_page(own))
+    bytes_row(format!("**first load of {}, gzip**", own.name()), own.total().gzip, "limit", size_budget::of_page(own))
 }
 
 fn byte_rows(own: &Load, empty: &Load) -> [Row; 4] {
@@ -191,7 +192,7 @@ fn byte_rows(own: &Load, empty: &Load) -> [Row; 4] {
 
 /// All words: a page's first load has those that it shows, and the rest comes once it is idle.
 fn words_row(sizes: &BTreeMap<String, Size>, home: &Load) -> Row {
-    let words: Size = sizes.iter().filter(|(path, _)| load::is_words(path)).map(|(_, size)| *size).sum();
+    let words: Size = sizes.iter().filter(|(path, _)| first_load::is_words(path)).map(|(_, size)| *size).sum();
     let label = "words of all pages, gzip (fetched by the page that shows them, the rest once idle)";
     bytes_row(label.into(), words.gzip, "first load of home", home.total().gzip)
 }
@@ -286,7 +287,7 @@ mod tests {
     fn rows_become_a_markdown_table() {
         let (home, empty) = (page("", 50_000), page("empty/", 25_000));
         let text = table(&[budget_row(&home)]) + &table(&byte_rows(&home, &empty));
-        let limit = kilobytes(limits::of_page(&home));
+        let limit = kilobytes(size_budget::of_page(&home));
         let budget = format!("| **first load of home, gzip** | 50.0 kB | limit {limit} | 0.15 |");
         assert!(text.contains(&budget), "{text}");
         assert!(text.contains("| first load of home, gzip | 50.0 kB | empty app 25.0 kB | 2.00 |"), "{text}");

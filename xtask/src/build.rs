@@ -6,13 +6,14 @@
 //! index.html┘
 //! ```
 //!
-//! [`program`] makes the program's files; the rest of the sources are the scripts and style sheets of `static/`, and
+//! [`wasm`] makes the program's files; the rest of the sources are the scripts and style sheets of `static/`, and
 //! the template of all pages. All steps work in `target/site/`; `dist/` is replaced at the end, so that a failing
 //! build keeps the last good one. A development build skips the shrinking and what nobody looks at while developing.
 
 use crate::{
-    check, course, licences, limits, load, offline, program, setup, shell, single, site,
+    assets, first_load, licences, lms, precache, setup, shell, single_file, size_budget,
     sizes::{Size, gzip, kilobytes},
+    verify_site, wasm,
 };
 use anyhow::{Context, Result, ensure};
 use std::{
@@ -128,7 +129,7 @@ pub fn tested(parts: &str) -> Result<()> {
 pub fn program(kind: Kind) -> Result<String> {
     let sources = crate::root().join(SOURCES);
     empty(&sources)?;
-    program::make(&sources, kind)
+    wasm::make(&sources, kind)
 }
 
 /// From the program's files to the site.
@@ -146,24 +147,24 @@ fn assemble(plan: &Plan, parts: &str, natives: Natives) -> Result<()> {
         pack_words(&next)?;
         draw_previews(natives, &work, &next)?;
     }
-    offline::write(&next, &plan.base_path, plan.is_kept)?;
+    precache::write(&next, &plan.base_path, plan.is_kept)?;
     let has_courses = plan.has_courses && !dev;
     if has_courses {
-        course::write(&next, &sources.join("static/course"), &work.join(COURSES), &parts)?;
+        lms::write(&next, &sources.join("static/course"), &work.join(COURSES), &parts)?;
     }
     if !dev {
         println!("putting everything into one file");
-        single::write(&next, &sources.join("static"), &work)?;
+        single_file::write(&next, &sources.join("static"), &work)?;
     }
     // A development build is for looking at pages: its program is large, and nobody takes it along.
-    let absent = [(has_courses, course::FOLDER), (!dev, single::FILE)];
+    let absent = [(has_courses, lms::FOLDER), (!dev, single_file::FILE)];
     let absent: Vec<&str> = absent.into_iter().filter(|(is_there, _)| !is_there).map(|(_, name)| name).collect();
-    check::check(&next, &plan.base_path, &absent)?;
+    verify_site::check(&next, &plan.base_path, &absent)?;
     swap(&next, &plan.out, &work.join("last"))
 }
 
 /// Names all files by what is in them, and writes them, without pages, into the folder `next`.
-pub fn named(kind: Kind, next: &Path) -> Result<site::Site> {
+pub fn named(kind: Kind, next: &Path) -> Result<assets::Site> {
     let (sources, dev) = (crate::root().join(SOURCES), kind.is_dev());
     copy_static(&sources)?;
     fs::write(sources.join(PAGE), template(kind)?).context("cannot write the template")?;
@@ -171,13 +172,13 @@ pub fn named(kind: Kind, next: &Path) -> Result<site::Site> {
         minify(&sources)?;
     }
     println!("naming files");
-    let site = site::read(&sources)?;
+    let site = assets::read(&sources)?;
     // Style sheets are in the one that imports them.
     for path in site.unused.iter().filter(|path| !dev && !path.ends_with(".css")) {
         println!("  nothing refers to {path}: left out");
     }
     empty(next)?;
-    site::write(&site, next)?;
+    assets::write(&site, next)?;
     Ok(site)
 }
 
@@ -188,9 +189,9 @@ fn template(kind: Kind) -> Result<String> {
     let is_out = |line: &str| line.contains("data-trunk") || kind.is_split() && line.contains(LOOKS_OF_ALL);
     let lines = page.split_inclusive('\n').filter(|line| !is_out(line));
     let page = lines.collect::<String>().replace("=\"/", "=\"./");
-    let (glue, main) = (program::GLUE, program::MAIN);
+    let (glue, main) = (wasm::GLUE, wasm::MAIN);
     // The glue imports what fetches the parts: a browser would ask for that a round trip later.
-    let scripts = [glue].into_iter().chain(kind.is_split().then_some(program::PART_LOADER));
+    let scripts = [glue].into_iter().chain(kind.is_split().then_some(wasm::PART_LOADER));
     let scripts: String = scripts.map(|path| format!("<link rel=\"modulepreload\" href=\"./{path}\">")).collect();
     let start = format!(
         "{scripts}\
@@ -204,7 +205,7 @@ fn template(kind: Kind) -> Result<String> {
 /// Copies our scripts and style sheets, and puts the modules of others beside those that import them.
 fn copy_static(sources: &Path) -> Result<()> {
     let from = crate::root().join("static");
-    for path in site::files(&from)?.into_iter().filter(|path| !path.starts_with(licences::OF_FONTS)) {
+    for path in assets::files(&from)?.into_iter().filter(|path| !path.starts_with(licences::OF_FONTS)) {
         copy(&from.join(&path), &sources.join("static").join(&path))?;
     }
     fs::write(sources.join("static/root/LICENSE.txt"), licences::of_site()?).context("cannot write LICENSE.txt")?;
@@ -223,7 +224,7 @@ pub fn copy(from: &Path, to: &Path) -> Result<()> {
 
 /// Takes comments and spaces out of the scripts and style sheets, and makes one sheet of those that import others.
 fn minify(sources: &Path) -> Result<()> {
-    let (sheets, scripts): (Vec<String>, Vec<String>) = site::files(sources)?
+    let (sheets, scripts): (Vec<String>, Vec<String>) = assets::files(sources)?
         .into_iter()
         .filter(|path| path.ends_with(".js") || path.ends_with(".css"))
         .partition(|path| path.ends_with(".css"));
@@ -249,7 +250,7 @@ fn native(natives: Natives, package: &str) -> Command {
     }
 }
 
-fn prerender(natives: Natives, site: &site::Site, parts: &str, work: &Path, out: &Path, plan: &Plan) -> Result<()> {
+fn prerender(natives: Natives, site: &assets::Site, parts: &str, work: &Path, out: &Path, plan: &Plan) -> Result<()> {
     println!("prerendering the pages");
     let (template, list) = (work.join("template.html"), work.join("parts.txt"));
     fs::write(&template, &site.template).with_context(|| format!("cannot write {}", template.display()))?;
@@ -274,8 +275,8 @@ fn prerender(natives: Natives, site: &site::Site, parts: &str, work: &Path, out:
 /// Compresses the words that are fetched apart from the program. Many hosts compress no file of a type that they don't
 /// know; the program finds out by itself whether it must unpack them.
 fn pack_words(site: &Path) -> Result<()> {
-    let is_packed = |path: &String| load::is_words(path) && path.ends_with(".bin");
-    for path in site::files(site)?.into_iter().filter(is_packed).map(|path| site.join(path)) {
+    let is_packed = |path: &String| first_load::is_words(path) && path.ends_with(".bin");
+    for path in assets::files(site)?.into_iter().filter(is_packed).map(|path| site.join(path)) {
         let step = || format!("cannot compress {}", path.display());
         let bytes = fs::read(&path).with_context(step)?;
         fs::write(&path, gzip(&bytes)).with_context(step)?;
@@ -288,7 +289,7 @@ fn draw_previews(natives: Natives, work: &Path, out: &Path) -> Result<()> {
     println!("drawing the pictures for links");
     let mut command = native(natives, "faultline-previews");
     command.arg("--styles").arg(crate::root().join("static/css"));
-    command.arg("--pages").arg(work.join(PREVIEWS)).arg("--out").arg(out.join(load::PREVIEWS));
+    command.arg("--pages").arg(work.join(PREVIEWS)).arg("--out").arg(out.join(first_load::PREVIEWS));
     shell::run(&mut command, "drawing the pictures for links")
 }
 
@@ -324,7 +325,7 @@ pub fn empty(folder: &Path) -> Result<()> {
 
 /// Prints what is in a site and what it weighs; gives what is above the limits.
 fn weigh(dist: &Path) -> Result<Option<anyhow::Error>> {
-    let sizes = load::sizes(dist)?;
+    let sizes = first_load::sizes(dist)?;
     let (pages, assets): (Vec<_>, Vec<_>) = sizes.iter().partition(|(path, _)| path.ends_with(".html"));
     ensure!(!pages.is_empty(), "the site is empty");
     let element = sizes.get(ELEMENT).context("the site has no embed.js")?;
@@ -336,12 +337,12 @@ fn weigh(dist: &Path) -> Result<Option<anyhow::Error>> {
         row(path, *size);
     }
     row(&format!("{} pages", pages.len()), pages.iter().map(|(_, size)| **size).sum());
-    let loads = load::loads(dist, &sizes)?;
+    let loads = first_load::loads(dist, &sizes)?;
     for load in &loads {
         row(&format!("first load of {}", load.name()), load.total());
     }
-    println!("copy for times without a network: {} with gzip", kilobytes(limits::offline_copy(&sizes)));
-    Ok(limits::check(&loads, &sizes).err())
+    println!("copy for times without a network: {} with gzip", kilobytes(size_budget::offline_copy(&sizes)));
+    Ok(size_budget::check(&loads, &sizes).err())
 }
 
 /// Holds a site against the limits. Only the tests insist on them: another compiler may need some bytes more.

@@ -1,6 +1,6 @@
 //! The site's `LICENSE.txt`: our licence, and those of the fonts and scripts of others that go along.
 
-use crate::{setup, site};
+use crate::{assets, setup};
 use anyhow::{Context, Result};
 use std::{fs, path::PathBuf};
 
@@ -19,7 +19,7 @@ pub fn of_site() -> Result<String> {
 fn of_fonts() -> Result<Vec<(String, PathBuf)>> {
     let folder = crate::root().join("static");
     let named = |path: String| Some((path.strip_prefix(OF_FONTS)?.replace(".txt", ""), folder.join(&path)));
-    Ok(site::files(&folder)?.into_iter().filter_map(named).collect())
+    Ok(assets::files(&folder)?.into_iter().filter_map(named).collect())
 }
 
 fn joined(others: impl Iterator<Item = (String, PathBuf)>) -> Result<String> {
@@ -40,7 +40,7 @@ mod tests {
         let text = joined(of_fonts().expect("the fonts").into_iter()).expect("all files");
         let parts: Vec<&str> = text.split("\n\n--- ").collect();
         assert!(parts[0].starts_with("MIT License"), "{text}");
-        for font in site::files(&crate::root().join("static/fonts")).expect("the fonts") {
+        for font in assets::files(&crate::root().join("static/fonts")).expect("the fonts") {
             let Some(font) = font.strip_suffix(".woff2") else { continue };
             let family = font.split('-').next().unwrap_or(font);
             let is_its = |part: &&str| part.starts_with(family) && part.contains("SIL OPEN FONT LICENSE");

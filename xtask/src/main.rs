@@ -1,35 +1,35 @@
 //! The build house of Faultline: `cargo xtask <command>` serves, builds, tests and measures the site.
 //!
 //! Each command first sets up what it needs ([`setup`]); tools live in `.tools/`, which git ignores. The way from
-//! source to site stands in [`build`]: [`program`] compiles, cuts and shrinks the program, [`site`] names each file
-//! by the hash of its bytes, the app's own `prerender` program writes the pages, and [`check`] refuses a site that is
+//! source to site stands in [`build`]: [`wasm`] compiles, cuts and shrinks the program, [`assets`] names each file
+//! by the hash of its bytes, the app's own `prerender` program writes the pages, and [`verify_site`] refuses a site that is
 //! not whole.
 //!
 //! Left out: a command-line library. There are five commands and a few options, and whatever is compiled here comes
 //! before the first word of progress.
 
+mod assets;
 mod bench;
 mod build;
-mod bundler;
-mod check;
-mod course;
-mod develop;
+mod bundle_tools;
+mod chunks;
+mod dev_build;
+mod first_load;
 mod html;
-mod install;
+mod install_test;
 mod licences;
-mod limits;
-mod load;
-mod names;
-mod offline;
-mod parts;
-mod program;
+mod lms;
+mod minify_imports;
+mod precache;
 mod serve;
 mod setup;
 mod shell;
-mod single;
-mod site;
+mod single_file;
+mod size_budget;
 mod sizes;
 mod test;
+mod verify_site;
+mod wasm;
 
 use anyhow::{Result, bail};
 use build::{Kind, Plan};

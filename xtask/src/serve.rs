@@ -2,7 +2,7 @@
 //!
 //! Where only texts, scripts or style sheets changed, the program is not compiled: they are on screen within seconds.
 //!
-//! [`develop`](crate::develop) makes the site, in `target/site/dev`, so that `dist/` holds nothing but what `build` put
+//! [`dev_build`](crate::dev_build) makes the site, in `target/site/dev`, so that `dist/` holds nothing but what `build` put
 //! there. A failing build keeps the last good site and says so in the terminal and in a bar on the page. Changes are
 //! noticed by looking at the files' times a few times a second: hundreds of files are nothing, and it works on every
 //! file system.
@@ -10,7 +10,7 @@
 //! How files are answered stands in `crates/server`, which the installed program has in common with it.
 
 use crate::{
-    develop::{self, Site},
+    dev_build::{self, Site},
     shell,
 };
 use anyhow::{Error, Result};
@@ -190,10 +190,10 @@ fn read(folder: &Path, path: &str) -> Option<Vec<u8>> {
     // A file that is not there is no page.
     let is_page = path == LOST || path.strip_suffix("index.html").is_some_and(|address| !address.contains('.'));
     if !is_page {
-        return develop::knobs(path);
+        return dev_build::knobs(path);
     }
     // Before the first good build, a page waits for one.
-    let page = fs::read_to_string(folder.join(develop::PAGE));
+    let page = fs::read_to_string(folder.join(dev_build::PAGE));
     let page = page.unwrap_or("<!doctype html><title>Faultline</title><p>Nothing is built yet.</p></body>".to_string());
     Some(page.replace("</body>", &format!("{RELOAD_TAG}</body>")).into_bytes())
 }

@@ -7,7 +7,7 @@
 //!
 //! Left out: Windows. The commands are POSIX ones; under Windows, use WSL.
 
-use crate::{bundler, shell};
+use crate::{bundle_tools, shell};
 use anyhow::{Context, Result, anyhow, bail};
 use std::{
     env, fs,
@@ -83,22 +83,24 @@ const NPM_SCRIPTS: Tool = Tool {
 /// With the lowest priority: the program beside it ends with a long step on one core, which leaves the others free.
 const BINDER: Tool = Tool {
     name: "what makes the glue",
-    find: || bundler::find(bundler::BIND),
+    find: || bundle_tools::find(bundle_tools::BIND),
     effort: "about 2 minutes on 2 cores, once for this machine",
-    install: || bundler::install(shell::patient_cargo(), &[bundler::BIND], &[]),
+    install: || bundle_tools::install(shell::patient_cargo(), &[bundle_tools::BIND], &[]),
 };
 /// What makes the glue comes along with this tool and the next, because it is made of the same packages.
 const CUTTER: Tool = Tool {
     name: "what cuts the program",
-    find: || bundler::find(bundler::CUT),
+    find: || bundle_tools::find(bundle_tools::CUT),
     effort: "about 2 minutes on 2 cores, once for this machine",
-    install: || bundler::install(shell::cargo(), &[bundler::BIND, bundler::CUT], &["--features", "cut"]),
+    install: || bundle_tools::install(shell::cargo(), &[bundle_tools::BIND, bundle_tools::CUT], &["--features", "cut"]),
 };
 const TEST_RUNNER: Tool = Tool {
     name: "what runs wasm tests",
-    find: || bundler::find(bundler::RUN_TESTS),
+    find: || bundle_tools::find(bundle_tools::RUN_TESTS),
     effort: "about 3 minutes on 2 cores, once for this machine",
-    install: || bundler::install(shell::cargo(), &[bundler::BIND, bundler::RUN_TESTS], &["--features", "tests"]),
+    install: || {
+        bundle_tools::install(shell::cargo(), &[bundle_tools::BIND, bundle_tools::RUN_TESTS], &["--features", "tests"])
+    },
 };
 const E2E: Tool = Tool {
     name: "Playwright and axe (npm)",

@@ -17,11 +17,12 @@
 //! The tests of the site often wait for a story to play: the program is installed in those pauses.
 
 use crate::{
+    assets,
     build::{self, Kind, Plan},
-    bundler,
-    install::{self, Installed},
+    bundle_tools,
+    install_test::{self, Installed},
     setup::{self, Tool},
-    shell, site,
+    shell,
 };
 use anyhow::{Context, Result, bail};
 use std::{
@@ -156,7 +157,7 @@ const STEPS: &[Step] = &[
         name: "program from an archive",
         group: Group::Archive,
         needs: setup::SITE,
-        run: |_| install::check(install::from_archive()?),
+        run: |_| install_test::check(install_test::from_archive()?),
     },
 ];
 
@@ -220,7 +221,7 @@ fn format_check() -> Result<()> {
     cargo("the format check (mend it with `cargo fmt --all`)", "fmt --all --check")?;
     let mut sources = Vec::new();
     for folder in OTHERS.map(|folder| crate::root().join(folder)) {
-        let files = site::files(&folder)?.into_iter().filter(|file| file.ends_with(".rs"));
+        let files = assets::files(&folder)?.into_iter().filter(|file| file.ends_with(".rs"));
         sources.extend(files.map(|file| folder.join(file)));
     }
     let mut rustfmt = shell::command("rustfmt");
@@ -230,7 +231,7 @@ fn format_check() -> Result<()> {
 
 fn installed_program(run: &mut Run) -> Result<()> {
     let waited = |beside: JoinHandle<_>| beside.join().expect("a step fails without a panic");
-    install::check(run.installed.take().map_or_else(install::from_repository, waited)?)
+    install_test::check(run.installed.take().map_or_else(install_test::from_repository, waited)?)
 }
 
 fn browser_tests() -> Result<()> {
@@ -241,7 +242,7 @@ fn browser_tests() -> Result<()> {
     fs::write(&settings, webdriver_settings(&browser, shell::is_root()))
         .with_context(|| format!("cannot write {}", settings.display()))?;
     // As a list, because the path may have spaces.
-    let runner = format!("target.wasm32-unknown-unknown.runner = [{:?}]", bundler::path(bundler::RUN_TESTS)?);
+    let runner = format!("target.wasm32-unknown-unknown.runner = [{:?}]", bundle_tools::path(bundle_tools::RUN_TESTS)?);
     let mut cargo = shell::cargo();
     cargo
         .args(WASM_TESTS.split_whitespace())
@@ -272,7 +273,7 @@ fn end_to_end(run: &mut Run) -> Result<()> {
     let server_root = crate::root().join("target/site/e2e");
     copy(&dist, &server_root.join(NESTED))?;
     if run.options.has(Group::Install) {
-        run.installed = Some(shell::beside(install::from_repository));
+        run.installed = Some(shell::beside(install_test::from_repository));
     }
     let mut playwright = playwright(&["test"])?;
     playwright
@@ -295,7 +296,7 @@ pub fn playwright(words: &[&str]) -> Result<Command> {
 
 fn copy(from: &Path, to: &Path) -> Result<()> {
     build::empty(to)?;
-    for path in site::files(from)? {
+    for path in assets::files(from)? {
         let target: PathBuf = to.join(&path);
         let parent = target.parent().unwrap_or(to);
         fs::create_dir_all(parent)

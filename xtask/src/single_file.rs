@@ -11,11 +11,13 @@
 //! Left out: the prerendered texts. Nobody reads this file without its program, and they would double its size.
 
 use crate::{
-    check::normalised,
+    assets::{self, references},
+    first_load,
     html::{self, Tag},
-    load, program, setup, shell,
-    site::{self, references},
+    setup, shell,
     sizes::gzip,
+    verify_site::normalised,
+    wasm,
 };
 use anyhow::{Context, Result, bail, ensure};
 use sha2::{Digest, Sha256};
@@ -56,7 +58,7 @@ struct Plan {
 /// A page that names no program, and a file that cannot be read or that cannot stand in a page.
 pub fn write(site: &Path, scripts: &Path, work: &Path) -> Result<()> {
     let text = fs::read_to_string(site.join(PAGE)).with_context(|| format!("cannot read {PAGE}"))?;
-    let plan = Plan::of(&text, site::files(site)?)?;
+    let plan = Plan::of(&text, assets::files(site)?)?;
     let script = bundled(&plan, &beside(site, work)?, &beside(scripts, work)?, &work.join("single"))?;
     let page = page(&plan, &script, &|path| fs::read(site.join(path)).with_context(|| format!("cannot read {path}")))?;
     let file = site.join(FILE);
@@ -82,21 +84,21 @@ impl Plan {
         }
         for path in files {
             // A page that is a file cannot start a thread. `static/single.js` does with it what a thread would.
-            let worker = format!("/{}", program::WORKER);
+            let worker = format!("/{}", wasm::WORKER);
             if let Some(at) = path.find(&worker) {
                 plan.beside = Some(path[..at + worker.len()].to_string());
                 continue;
             }
             // Long jobs are done on the page there, by the page's own program.
-            if path.contains(&format!("/{}", program::JOBS)) {
+            if path.contains(&format!("/{}", wasm::JOBS)) {
                 continue;
             }
             let is_code = path.starts_with("assets/program-") && !path.ends_with(".js");
             let is_sheet = path.ends_with(".css");
-            if load::is_words(&path) && is_sheet {
+            if first_load::is_words(&path) && is_sheet {
                 // What comes with a lab's pictures elsewhere.
                 plan.linked.push(path);
-            } else if is_code || load::is_words(&path) {
+            } else if is_code || first_load::is_words(&path) {
                 plan.packed.push(path);
             } else if path.starts_with("assets/") && is_sheet && !plan.linked.contains(&path) {
                 plan.sheets.insert(path);
@@ -186,7 +188,7 @@ fn page(plan: &Plan, script: &str, read: &dyn Fn(&str) -> Result<Vec<u8>>) -> Re
     page += &format!("<style>{STYLE}</style>\n");
     page += BODY;
     // Words keep their scheme: a part of the program may have the same name.
-    let key = |path: &str| format!("{}{}", if load::is_words(path) { WORDS } else { "" }, name_of(path));
+    let key = |path: &str| format!("{}{}", if first_load::is_words(path) { WORDS } else { "" }, name_of(path));
     let packed = plan.packed.iter().map(|path| (key(path), path.clone()));
     let servers = plan.beside.iter().map(|folder| (SERVERS.to_owned(), format!("{folder}faultline_bg.wasm")));
     for (name, path) in packed.chain(servers) {

@@ -5,7 +5,7 @@
 
 use crate::{
     html::{self, Tag},
-    single,
+    single_file,
 };
 use anyhow::{Context, Result, bail};
 use std::{fs, path::Path};
@@ -20,11 +20,11 @@ const SHOWN_MAX: usize = 20;
 /// `base_path` is where the pages with absolute paths, [`PLACED`], expect the site. `absent` are folders and files at
 /// the root that this build leaves out, and that pages may link to. The site in one file is no page of it.
 pub fn check(site: &Path, base_path: &str, absent: &[&str]) -> Result<()> {
-    let files = crate::site::files(site)?;
+    let files = crate::assets::files(site)?;
     let is_absent = |path: &str| absent.iter().any(|name| path.split('/').next() == Some(name));
     let exists = |path: &str| files.contains(path) || is_absent(path);
     let mut faults = Vec::new();
-    for page in files.iter().filter(|path| path.ends_with(".html") && *path != single::FILE) {
+    for page in files.iter().filter(|path| path.ends_with(".html") && *path != single_file::FILE) {
         let text = fs::read_to_string(site.join(page)).with_context(|| format!("cannot read {page}"))?;
         let found = page_faults(page, &text, base_path, &exists);
         faults.extend(found.into_iter().map(|(line, fault)| format!("{page}:{line}: {fault}")));

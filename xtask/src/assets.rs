@@ -11,7 +11,7 @@
 //! string literals that name a file in scripts. Left out: references put together at run time. There are none, and the
 //! end-to-end tests count requests that fail.
 
-use crate::{check::normalised, program};
+use crate::{verify_site::normalised, wasm};
 use anyhow::{Context, Result, bail};
 use sha2::{Digest, Sha256};
 use std::{
@@ -104,14 +104,14 @@ fn assemble(sources: &Sources) -> Result<Site> {
             unused.push(path.clone());
         }
     }
-    let program = names.get(program::GLUE).and_then(|name| Some(name.rsplit_once('/')?.0));
+    let program = names.get(wasm::GLUE).and_then(|name| Some(name.rsplit_once('/')?.0));
     let program = program.map(|folder| format!("{ASSETS}/{folder}/")).unwrap_or_default();
     Ok(Site { template, program, files, unused })
 }
 
 /// The progress bar needs the size before compression, which the browser cannot know.
 fn with_wasm_size(template: &str, sources: &Sources) -> String {
-    let bytes = sources.get(program::MAIN).map_or(0, Vec::len);
+    let bytes = sources.get(wasm::MAIN).map_or(0, Vec::len);
     template.replace(WASM_BYTES, &format!("data-wasm-bytes=\"{bytes}\""))
 }
 
@@ -131,7 +131,7 @@ impl Namer<'_> {
         if let Some(name) = self.names.get(path) {
             return Ok(name.clone());
         }
-        if path.starts_with(program::FOLDER) {
+        if path.starts_with(wasm::FOLDER) {
             self.name_program();
             return self.names.get(path).cloned().with_context(|| format!("there is no {path}"));
         }
@@ -149,7 +149,7 @@ impl Namer<'_> {
 
     /// Names the folder of the program by all that is in it.
     fn name_program(&mut self) {
-        let own = |(path, _): &(&String, &Vec<u8>)| path.starts_with(program::FOLDER);
+        let own = |(path, _): &(&String, &Vec<u8>)| path.starts_with(wasm::FOLDER);
         let all: Vec<u8> = self
             .sources
             .iter()
@@ -160,7 +160,7 @@ impl Namer<'_> {
             .collect();
         let folder = format!("program-{}", short_hash(&all));
         for (path, bytes) in self.sources.iter().filter(own) {
-            let name = format!("{folder}/{}", &path[program::FOLDER.len()..]);
+            let name = format!("{folder}/{}", &path[wasm::FOLDER.len()..]);
             self.files.insert(format!("{ASSETS}/{name}"), bytes.clone());
             self.names.insert(path.clone(), name);
         }

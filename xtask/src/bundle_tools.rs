@@ -4,8 +4,8 @@
 //! sources and of their lock: a second checkout finds them there, and other versions get other names.
 
 use crate::{
+    assets::{self, short_hash},
     shell,
-    site::{self, short_hash},
 };
 use anyhow::{Context, Result};
 use std::{env, fs, path::PathBuf, process::Command};
@@ -23,7 +23,7 @@ pub const RUN_TESTS: &str = "run-tests";
 pub fn path(tool: &str) -> Result<PathBuf> {
     let source = crate::root().join(SOURCE);
     let mut all = Vec::new();
-    for path in site::files(&source)?.into_iter().filter(|path| !path.starts_with("target/")) {
+    for path in assets::files(&source)?.into_iter().filter(|path| !path.starts_with("target/")) {
         all.extend(path.as_bytes());
         all.extend(fs::read(source.join(&path)).with_context(|| format!("cannot read {SOURCE}/{path}"))?);
     }

@@ -7,10 +7,9 @@
 //! The splitter's own script fetches each module by itself. `xtask/tools/parts.js` takes its place.
 
 use crate::{
-    bundler, offline,
-    program::{FOLDER, MAIN, PART_LOADER},
-    shell,
+    bundle_tools, precache, shell,
     sizes::{about_gzip, gzip},
+    wasm::{FOLDER, MAIN, PART_LOADER},
 };
 use anyhow::{Context, Result, ensure};
 use std::{array::from_fn, collections::BTreeMap, fmt::Write as _, fs, path::Path};
@@ -26,7 +25,7 @@ const CONTRACT: [&str; 3] = [
     "initSync(undefined, undefined)",
 ];
 /// The first loads that packing aims at, with gzip: of any page, of a lab or a page that is read, and of labs that need
-/// more. Where parts share much it misses them by up to a tenth, so the tests have [`limits`](crate::limits) of their
+/// more. Where parts share much it misses them by up to a tenth, so the tests have [`limits`](crate::size_budget) of their
 /// own.
 const AIM: u64 = 325_000;
 const AIM_OF_LAB: u64 = 305_000;
@@ -79,7 +78,8 @@ pub fn pack(folder: &Path) -> Result<String> {
     for (at, pack) in packs.iter().enumerate() {
         let own = (0..names.len()).find(|bit| with_followers(1 << bit, &names) == pack.parts).map(|bit| names[bit]);
         let mut parts = names.iter().enumerate().filter(|(bit, _)| pack.parts & 1 << bit != 0);
-        let kind = if parts.all(|(_, name)| offline::is_later_part(name)) { offline::SHARED_LATER } else { "shared_" };
+        let kind =
+            if parts.all(|(_, name)| precache::is_later_part(name)) { precache::SHARED_LATER } else { "shared_" };
         let file = own.map_or_else(|| format!("{kind}{at}.bin"), |name| format!("{name}.bin"));
         writeln!(merge, "{file} {}", pack.modules.join(" "))?;
         for (_, name) in names.iter().enumerate().filter(|(bit, _)| pack.parts & 1 << bit != 0) {
@@ -87,7 +87,7 @@ pub fn pack(folder: &Path) -> Result<String> {
         }
     }
     fs::write(folder.join(MERGE), &merge)?;
-    let mut cut = shell::command(bundler::path(bundler::CUT)?);
+    let mut cut = shell::command(bundle_tools::path(bundle_tools::CUT)?);
     shell::run(cut.arg("--merge").arg(folder), "merging the program's modules")?;
     for file in merge.lines().filter_map(|line| line.split_whitespace().next()) {
         compress(&folder.join(file))?;
@@ -123,7 +123,7 @@ fn planned(list: &str, bytes: impl Fn(&str) -> Result<Vec<u8>>, main: u64) -> Re
             / 100
     };
     // What a first visit keeps for times without a network takes nothing along of what it does not keep.
-    let kept = (0..names.len()).filter(|bit| !offline::is_later_part(names[*bit])).fold(0, |all, bit| all | 1 << bit);
+    let kept = (0..names.len()).filter(|bit| !precache::is_later_part(names[*bit])).fold(0, |all, bit| all | 1 << bit);
     let packs = fitted(&packs, &room, kept, size);
     Ok((names, packs))
 }

@@ -1,11 +1,11 @@
 //! What the site may weigh. The tests fail above a limit, and say what is largest.
 //!
 //! All sizes are with gzip, as most hosts send files. A first load is what a page needs until it can be used, without
-//! fonts ([`load`](crate::load)). The build aims lower when it packs the parts ([`parts`](crate::parts)).
+//! fonts ([`first_load`](crate::first_load)). The build aims lower when it packs the parts ([`chunks`](crate::chunks)).
 
 use crate::{
-    load::{self, Load},
-    offline,
+    first_load::{self, Load},
+    precache,
     sizes::{Size, kilobytes},
 };
 use anyhow::{Result, bail};
@@ -49,7 +49,7 @@ pub fn offline_copy(sizes: &BTreeMap<String, Size>) -> u64 {
 }
 
 fn kept(sizes: &BTreeMap<String, Size>) -> impl Iterator<Item = (&String, &Size)> {
-    sizes.iter().filter(|(path, _)| offline::is_fetched_at_once(path) && !load::is_font(path))
+    sizes.iter().filter(|(path, _)| precache::is_fetched_at_once(path) && !first_load::is_font(path))
 }
 
 /// Fails with everything that is too large.
@@ -65,7 +65,7 @@ pub fn check(loads: &[Load], sizes: &BTreeMap<String, Size>) -> Result<()> {
     if copy > OFFLINE_COPY {
         faults.push(fault("the copy for times without a network", copy, OFFLINE_COPY, kept(sizes)));
     }
-    let fonts = || sizes.iter().filter(|(path, _)| load::is_font(path));
+    let fonts = || sizes.iter().filter(|(path, _)| first_load::is_font(path));
     let bytes = fonts().map(|(_, size)| size.gzip).sum();
     if bytes > FONTS {
         faults.push(fault("all fonts together", bytes, FONTS, fonts()));
@@ -73,7 +73,7 @@ pub fn check(loads: &[Load], sizes: &BTreeMap<String, Size>) -> Result<()> {
     if faults.is_empty() {
         return Ok(());
     }
-    bail!("the site is too large (xtask/src/limits.rs):\n  {}", faults.join("\n  "))
+    bail!("the site is too large (xtask/src/size_budget.rs):\n  {}", faults.join("\n  "))
 }
 
 fn fault<'a>(subject: &str, bytes: u64, limit: u64, files: impl Iterator<Item = (&'a String, &'a Size)>) -> String {

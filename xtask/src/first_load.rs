@@ -5,9 +5,9 @@
 //! one imports when something calls for them, and the manifest and icons, which only who installs the site needs.
 
 use crate::{
-    check::normalised,
-    course, single, site,
+    assets, lms, single_file,
     sizes::{self, Size},
+    verify_site::normalised,
 };
 use anyhow::{Context, Result};
 use std::{
@@ -76,8 +76,8 @@ pub fn is_font(path: &str) -> bool {
 
 /// The sizes of all files of a site, by path; without downloads, which no visitor's page loads.
 pub fn sizes(site: &Path) -> Result<BTreeMap<String, Size>> {
-    let mut files = site::files(site)?;
-    files.retain(|path| ![course::FOLDER, PREVIEWS, single::FILE].iter().any(|folder| path.starts_with(folder)));
+    let mut files = assets::files(site)?;
+    files.retain(|path| ![lms::FOLDER, PREVIEWS, single_file::FILE].iter().any(|folder| path.starts_with(folder)));
     let sizes = sizes::measure(site, &files)?;
     Ok(files.into_iter().zip(sizes).collect())
 }
@@ -93,7 +93,7 @@ pub enum Scope {
 
 /// A page and all that it refers to, directly or not, except other pages.
 pub fn reached(site: &Path, page: &str, scope: Scope) -> Result<BTreeSet<String>> {
-    let all = site::files(site)?;
+    let all = assets::files(site)?;
     let mut open = vec![page.to_string()];
     let mut reached = BTreeSet::new();
     while let Some(path) = open.pop() {
@@ -103,8 +103,8 @@ pub fn reached(site: &Path, page: &str, scope: Scope) -> Result<BTreeSet<String>
         }
         let bytes = fs::read(site.join(&path)).with_context(|| format!("cannot read {path}"))?;
         let text = String::from_utf8(bytes).unwrap_or_default();
-        let is_meant = |reference: &site::Reference| scope == Scope::Ever || !reference.is_lazy;
-        open.extend(site::references(&path, &text).into_iter().filter(is_meant).filter_map(|reference| {
+        let is_meant = |reference: &assets::Reference| scope == Scope::Ever || !reference.is_lazy;
+        open.extend(assets::references(&path, &text).into_iter().filter(is_meant).filter_map(|reference| {
             let target = normalised(&path, &text[reference.range])?;
             // A page names the parts of the program that it needs; the script that fetches them names all.
             let is_part = path.ends_with(".js") && target.ends_with(".bin");

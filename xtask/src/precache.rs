@@ -10,8 +10,8 @@
 //! A build without a list gets a worker that takes its stores along and goes: for development, where nothing old may
 //! stand in the way, and for a host who wants to be rid of it.
 
-use crate::program;
-use crate::site::{self, short_hash};
+use crate::assets::{self, short_hash};
+use crate::wasm;
 use anyhow::{Context, Result, ensure};
 use std::{collections::BTreeMap, fs, path::Path, sync::LazyLock};
 
@@ -54,7 +54,7 @@ pub fn write(folder: &Path, base_path: &str, is_kept: bool) -> Result<()> {
 /// The hashes of all files that are kept, by path.
 fn hashes(folder: &Path) -> Result<BTreeMap<String, String>> {
     let mut hashes = BTreeMap::new();
-    for path in site::files(folder)?.into_iter().filter(|path| has_place(path)) {
+    for path in assets::files(folder)?.into_iter().filter(|path| has_place(path)) {
         ensure!(
             path.is_ascii() && !path.contains(['"', '\\', '%', ' ']),
             "`{path}` cannot stand in an address as it is"
@@ -75,7 +75,7 @@ fn has_place(path: &str) -> bool {
 pub fn is_fetched_at_once(path: &str) -> bool {
     let name = path.rsplit('/').next().unwrap_or(path);
     let is_later = name.starts_with(SHARED_LATER)
-        || [program::WORKER, program::JOBS].iter().any(|folder| path.contains(&format!("/{folder}")))
+        || [wasm::WORKER, wasm::JOBS].iter().any(|folder| path.contains(&format!("/{folder}")))
         || LATER_SCRIPTS.iter().any(|script| name.starts_with(script))
         || name.strip_suffix(".bin").is_some_and(|part| path.contains("/program-") && is_later_part(part));
     has_place(path) && (path == SHELL || !is_page(path)) && !is_later

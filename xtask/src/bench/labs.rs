@@ -29,7 +29,7 @@ const LIVE: [(&str, &str); 2] =
 
 /// All measurements of the labs in a built site.
 pub fn rows(dist: PathBuf) -> Result<Vec<Row>> {
-    let pages = crate::site::files(&dist.join("labs"))?;
+    let pages = crate::assets::files(&dist.join("labs"))?;
     let site = serve::serve_folder(dist)?;
     let lab = format!("{site}labs/quorum/");
     let mut rows = Vec::new();

@@ -82,7 +82,7 @@ fn packages() -> BTreeMap<String, Vec<u8>> {
     let (site, shell, listing) = (site(), shell(), Folder::new(&[("courses.txt", LISTING)]));
     write(&site.0, &shell.0, &listing.0.join("courses.txt"), PARTS).expect("the site can be packed");
     let folder = site.0.join(FOLDER);
-    let names = crate::site::files(&folder).expect("the packages can be listed");
+    let names = crate::assets::files(&folder).expect("the packages can be listed");
     names.into_iter().map(|name| (name.clone(), fs::read(folder.join(name)).expect("a package"))).collect()
 }
 

@@ -11,7 +11,7 @@
 
 use crate::{
     build::{self, Kind},
-    offline, setup, shell,
+    precache, setup, shell,
 };
 use anyhow::{Context, Result};
 use faultline_server::POLICY;
@@ -87,11 +87,11 @@ impl Site {
         let work = crate::root().join(build::WORK);
         let next = work.join("next-dev");
         let site = build::named(Kind::Development, &next)?;
-        for path in crate::site::files(&texts.join(WORDS))? {
+        for path in crate::assets::files(&texts.join(WORDS))? {
             build::copy(&texts.join(WORDS).join(&path), &next.join(WORDS).join(&path))?;
         }
         fs::write(next.join(PAGE), page(&site.template)).with_context(|| format!("cannot write {PAGE}"))?;
-        offline::write(&next, "/", false)?;
+        precache::write(&next, "/", false)?;
         build::swap(&next, &self.folder, &work.join("last-dev"))
     }
 }

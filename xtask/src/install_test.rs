@@ -9,7 +9,7 @@
 //! common build folder, where most of what they need lies already. Installing is apart from using, so that it can be
 //! done beside other tests.
 
-use crate::{build, shell, site, test};
+use crate::{assets, build, shell, test};
 use anyhow::{Context, Result, ensure};
 use std::{
     collections::BTreeSet,
@@ -113,7 +113,7 @@ fn install(from: &'static str, words: &[&str]) -> Result<Installed> {
 
 /// Uses the only program that came.
 pub fn check(Installed { from, root }: Installed) -> Result<()> {
-    let programs = site::files(&root.join("bin"))?;
+    let programs = assets::files(&root.join("bin"))?;
     ensure!(programs.iter().eq(["faultline"]), "{from} gives {programs:?}, not only `faultline`");
 
     let program = root.join("bin/faultline");

@@ -22,7 +22,7 @@ mod manifest;
 mod zip;
 
 use crate::{
-    load::{self, Scope},
+    first_load::{self, Scope},
     sizes::kilobytes,
 };
 use anyhow::{Context, Result, ensure};
@@ -132,7 +132,7 @@ impl Maker<'_> {
         let mut pool = Pool::default();
         let mut paths = Vec::new();
         let page = fs::read_to_string(shell.join(PAGE)).with_context(|| format!("cannot read {PAGE}"))?;
-        for name in crate::site::files(shell)?.into_iter().filter(|name| name != PAGE) {
+        for name in crate::assets::files(shell)?.into_iter().filter(|name| name != PAGE) {
             let path = format!("{SHELL}{name}");
             pool.add(&path, &fs::read(shell.join(&name)).with_context(|| format!("cannot read {name}"))?)?;
             paths.push(path);
@@ -158,19 +158,19 @@ impl Maker<'_> {
     fn site_files(&mut self, course: &Course) -> Result<BTreeSet<String>> {
         let mut paths = BTreeSet::new();
         for page in course.pages() {
-            paths.extend(load::reached(self.site, &format!("{page}index.html"), Scope::Ever)?);
+            paths.extend(first_load::reached(self.site, &format!("{page}index.html"), Scope::Ever)?);
             paths.extend(self.later(page).map(str::to_owned));
             if page == WRITING {
                 // What runs the programs is loaded by the page's own program.
-                let beside = |path: &String| path.contains(&format!("/{}", crate::program::WORKER));
-                paths.extend(crate::site::files(self.site)?.into_iter().filter(beside));
+                let beside = |path: &String| path.contains(&format!("/{}", crate::wasm::WORKER));
+                paths.extend(crate::assets::files(self.site)?.into_iter().filter(beside));
             }
         }
-        let words = crate::site::files(self.site)?.into_iter().filter(|path| {
+        let words = crate::assets::files(self.site)?.into_iter().filter(|path| {
             let name = path.rsplit('/').next().unwrap_or(path);
-            load::is_words(path) && course.words.iter().any(|word| word == name)
+            first_load::is_words(path) && course.words.iter().any(|word| word == name)
         });
-        let n_before = paths.iter().filter(|path| !load::is_words(path)).count();
+        let n_before = paths.iter().filter(|path| !first_load::is_words(path)).count();
         paths.extend(words);
         let n_words = paths.len() - n_before;
         ensure!(n_words >= course.words.len(), "the site has no texts for {}: see `words` in its listing", course.id);

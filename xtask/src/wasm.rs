@@ -10,9 +10,9 @@
 //! folder: the glue and the parts name each other, so none of them can carry its own hash.
 
 use crate::{
+    assets::files,
     build::{Kind, copy},
-    bundler, names, parts, setup, shell,
-    site::files,
+    bundle_tools, chunks, minify_imports, setup, shell,
     sizes::{gzip, kilobytes, quick_gzip},
 };
 use anyhow::{Context, Result};
@@ -63,8 +63,8 @@ pub fn make(site: &Path, kind: Kind) -> Result<String> {
         return Ok(String::new());
     }
     shrink(&folder)?;
-    names::shorten(&site.join(MAIN), &site.join(GLUE))?;
-    if is_split { parts::pack(&folder) } else { Ok(String::new()) }
+    minify_imports::shorten(&site.join(MAIN), &site.join(GLUE))?;
+    if is_split { chunks::pack(&folder) } else { Ok(String::new()) }
 }
 
 /// Makes the folder of a worker's program, with the script that a thread starts.
@@ -119,13 +119,13 @@ fn anonymous_paths() -> String {
 pub fn bundle(wasm: &Path, folder: &Path, is_split: bool) -> Result<()> {
     setup::ensure_bundler(is_split)?;
     let bind = |wasm: &Path| {
-        let mut bind = shell::command(bundler::path(bundler::BIND)?);
+        let mut bind = shell::command(bundle_tools::path(bundle_tools::BIND)?);
         shell::run(bind.arg(wasm).arg(folder).args(is_split.then_some("--split")), "making the program's glue")
     };
     if !is_split {
         return bind(wasm);
     }
-    shell::run(shell::command(bundler::path(bundler::CUT)?).arg(wasm).arg(folder), "cutting the program")?;
+    shell::run(shell::command(bundle_tools::path(bundle_tools::CUT)?).arg(wasm).arg(folder), "cutting the program")?;
     let main = folder.join(UNBOUND);
     bind(&main)?;
     fs::remove_file(&main).with_context(|| format!("cannot remove {}", main.display()))

@@ -37,7 +37,7 @@ jobs:
           restore-keys: pages-${{ runner.os }}-
       - id: pages
         uses: actions/configure-pages@v5
-      # The base path is "" for a user's site or an own domain, and "/<repository>" for a project's; it matters to 404.html.
+      # The base path is "" for a user site or custom domain, and "/<repository>" for a project site. 404.html needs it.
       - run: cargo xtask build --base-path "${BASE_PATH}/"
         env:
           BASE_PATH: ${{ steps.pages.outputs.base_path }}

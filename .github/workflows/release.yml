@@ -1,4 +1,4 @@
-# A tag such as v1.2.3 makes a release with the built site as one file, ready to unpack into any folder of any web host.
+# Pushing a tag such as v1.2.3 publishes a release with the site as a zip file, to unpack anywhere on a static host.
 name: release
 on:
   push:

@@ -1,35 +1,35 @@
-//! Makes the script through which a program and the browser call each other: `bind PROGRAM.wasm FOLDER [--split]`.
+//! Runs wasm-bindgen to generate a module's JavaScript glue: `bind MODULE.wasm OUT_DIR [--split]`.
 //!
 //! ```text
 //! faultline.wasm ──wasm-bindgen──▶ faultline.js, faultline_bg.wasm
 //! ```
 //!
-//! `--split` says that the program is the main module that `cut` has left.
+//! Pass `--split` if the input is the main module from the splitter, `cut`.
 //!
-//! A program of its own, because the library that it calls takes longer to compile than all of xtask: xtask can say
-//! what is going on meanwhile.
+//! This is a separate binary because wasm-bindgen takes longer to compile than all of xtask, which can show progress
+//! meanwhile.
 
 use std::env;
 
 use anyhow::{Context, Result, bail};
 use wasm_bindgen_cli_support::Bindgen;
 
-/// What the files are named after.
-const NAME: &str = "faultline";
+/// The stem of the output file names.
+const OUTPUT_NAME: &str = "faultline";
 
 fn main() -> Result<()> {
     let arguments: Vec<String> = env::args().skip(1).collect();
-    let (program, folder, is_split) = match arguments.iter().map(String::as_str).collect::<Vec<_>>()[..] {
-        [program, folder] => (program, folder, false),
-        [program, folder, "--split"] => (program, folder, true),
+    let (module, out_dir, is_split) = match arguments.iter().map(String::as_str).collect::<Vec<_>>()[..] {
+        [module, out_dir] => (module, out_dir, false),
+        [module, out_dir, "--split"] => (module, out_dir, true),
         ["--version"] => {
             println!("{}", env!("CARGO_PKG_VERSION"));
             return Ok(());
         }
-        _ => bail!("usage: bind PROGRAM.wasm FOLDER [--split]"),
+        _ => bail!("usage: bind MODULE.wasm OUT_DIR [--split]"),
     };
     let mut bindgen = Bindgen::new();
-    // The parts look up the main module's tables by the linker's names.
-    bindgen.input_path(program).out_name(NAME).typescript(false).keep_lld_exports(is_split).web(true)?;
-    bindgen.generate(folder).context("wasm-bindgen refused the program")
+    // Chunks import the main module's tables under the linker's export names.
+    bindgen.input_path(module).out_name(OUTPUT_NAME).typescript(false).keep_lld_exports(is_split).web(true)?;
+    bindgen.generate(out_dir).context("wasm-bindgen failed")
 }

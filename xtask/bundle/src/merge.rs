@@ -1,8 +1,8 @@
-//! One module out of many that a page needs together.
+//! Merges several split wasm modules into one.
 //!
-//! The splitter makes hundreds of modules for a page. A browser takes about a millisecond for each, however small it
-//! is. They share the main module's memory, table and stack, and call each other through that table. So nothing stands
-//! in the way of putting their functions and data one after another.
+//! The splitter emits hundreds of modules for a page, and a browser needs about a millisecond for each, however small.
+//! The modules share the main module's memory, table and stack, and call each other only through that table, so their
+//! functions and data can simply be concatenated.
 
 use std::convert::Infallible;
 
@@ -13,11 +13,11 @@ use wasm_encoder::{
 };
 use wasmparser::{FuncType, Import, Parser, Payload, TypeRef};
 
-/// What the modules have together, as far as they were added.
+/// The combined sections of the modules added so far.
 #[derive(Default)]
-struct Merged<'a> {
+struct MergedModule<'a> {
     types: Vec<FuncType>,
-    /// What is shared: by kind, since each kind is counted by itself.
+    /// Imports are kept by kind, because each kind has its own index space.
     tables: Vec<Import<'a>>,
     memories: Vec<Import<'a>>,
     globals: Vec<Import<'a>>,
@@ -27,8 +27,8 @@ struct Merged<'a> {
     data: DataSection,
 }
 
-/// Where the things of one module are in the merged one.
-struct Places {
+/// The mapping from one module's indices to those of the merged module.
+struct IndexMap {
     types: Vec<u32>,
     tables: Vec<u32>,
     memories: Vec<u32>,
@@ -38,53 +38,53 @@ struct Places {
     first_data: u32,
 }
 
-impl Reencode for Places {
+impl Reencode for IndexMap {
     type Error = Infallible;
 
-    fn type_index(&mut self, at: u32) -> Result<u32, Error> {
-        Ok(self.types[at as usize])
+    fn type_index(&mut self, index: u32) -> Result<u32, Error> {
+        Ok(self.types[index as usize])
     }
 
-    fn table_index(&mut self, at: u32) -> Result<u32, Error> {
-        Ok(self.tables[at as usize])
+    fn table_index(&mut self, index: u32) -> Result<u32, Error> {
+        Ok(self.tables[index as usize])
     }
 
-    fn memory_index(&mut self, at: u32) -> Result<u32, Error> {
-        Ok(self.memories[at as usize])
+    fn memory_index(&mut self, index: u32) -> Result<u32, Error> {
+        Ok(self.memories[index as usize])
     }
 
-    fn global_index(&mut self, at: u32) -> Result<u32, Error> {
-        Ok(self.globals[at as usize])
+    fn global_index(&mut self, index: u32) -> Result<u32, Error> {
+        Ok(self.globals[index as usize])
     }
 
-    fn function_index(&mut self, at: u32) -> Result<u32, Error> {
-        Ok(self.first_function + at)
+    fn function_index(&mut self, index: u32) -> Result<u32, Error> {
+        Ok(self.first_function + index)
     }
 
-    fn element_index(&mut self, at: u32) -> Result<u32, Error> {
-        Ok(self.first_element + at)
+    fn element_index(&mut self, index: u32) -> Result<u32, Error> {
+        Ok(self.first_element + index)
     }
 
-    fn data_index(&mut self, at: u32) -> Result<u32, Error> {
-        Ok(self.first_data + at)
+    fn data_index(&mut self, index: u32) -> Result<u32, Error> {
+        Ok(self.first_data + index)
     }
 }
 
-/// Merges modules that import nothing but tables, memories and globals, and export nothing.
+/// Merges modules that import only tables, memories and globals, and export nothing.
 ///
 /// # Errors
-/// Something that is no such module.
+/// Fails if a module is malformed or does not meet these conditions.
 pub fn merge(modules: &[Vec<u8>]) -> Result<Vec<u8>> {
-    let mut merged = Merged::default();
+    let mut merged = MergedModule::default();
     for module in modules {
         merged.add(module)?;
     }
     Ok(merged.finish())
 }
 
-impl<'a> Merged<'a> {
+impl<'a> MergedModule<'a> {
     fn add(&mut self, module: &'a [u8]) -> Result<()> {
-        let mut places = Places {
+        let mut indices = IndexMap {
             types: Vec::new(),
             tables: Vec::new(),
             memories: Vec::new(),
@@ -93,61 +93,59 @@ impl<'a> Merged<'a> {
             first_element: self.elements.len(),
             first_data: self.data.len(),
         };
-        let moved = |error: Error| anyhow!("cannot move it: {error}");
+        let reencode_error = |error: Error| anyhow!("cannot re-encode the module: {error}");
         for payload in Parser::new(0).parse_all(module) {
-            match payload.context("no module")? {
+            match payload.context("invalid wasm module")? {
                 Payload::TypeSection(section) => {
-                    for kind in section.into_iter_err_on_gc_types() {
-                        places.types.push(place(&mut self.types, kind?, |one, other| one == other)?);
+                    for func_type in section.into_iter_err_on_gc_types() {
+                        indices.types.push(intern(&mut self.types, func_type?, |a, b| a == b)?);
                     }
                 }
                 Payload::ImportSection(section) => {
                     for import in section.into_imports() {
                         let import = import?;
-                        let (all, own) = match import.ty {
-                            TypeRef::Table(_) => (&mut self.tables, &mut places.tables),
-                            TypeRef::Memory(_) => (&mut self.memories, &mut places.memories),
-                            TypeRef::Global(_) => (&mut self.globals, &mut places.globals),
-                            _ => bail!("it imports `{}`, which is no table, memory or global", import.name),
+                        let (items, mapping) = match import.ty {
+                            TypeRef::Table(_) => (&mut self.tables, &mut indices.tables),
+                            TypeRef::Memory(_) => (&mut self.memories, &mut indices.memories),
+                            TypeRef::Global(_) => (&mut self.globals, &mut indices.globals),
+                            _ => bail!("the import `{}` is not a table, memory or global", import.name),
                         };
-                        own.push(place(all, import, |one, other| {
-                            (one.module, one.name) == (other.module, other.name)
-                        })?);
+                        mapping.push(intern(items, import, |a, b| (a.module, a.name) == (b.module, b.name))?);
                     }
                 }
                 Payload::FunctionSection(section) => {
-                    places.parse_function_section(&mut self.functions, section).map_err(moved)?;
+                    indices.parse_function_section(&mut self.functions, section).map_err(reencode_error)?;
                 }
                 Payload::ElementSection(section) => {
-                    places.parse_element_section(&mut self.elements, section).map_err(moved)?;
+                    indices.parse_element_section(&mut self.elements, section).map_err(reencode_error)?;
                 }
                 Payload::CodeSectionEntry(body) => {
-                    places.parse_function_body(&mut self.code, body).map_err(moved)?;
+                    indices.parse_function_body(&mut self.code, body).map_err(reencode_error)?;
                 }
                 Payload::DataSection(section) => {
-                    places.parse_data_section(&mut self.data, section).map_err(moved)?;
+                    indices.parse_data_section(&mut self.data, section).map_err(reencode_error)?;
                 }
                 Payload::Version { .. }
                 | Payload::DataCountSection { .. }
                 | Payload::CodeSectionStart { .. }
                 | Payload::CustomSection(_)
                 | Payload::End(_) => {}
-                other => bail!("it has a section that no part of the program has: {other:?}"),
+                other => bail!("unexpected section in a split module: {other:?}"),
             }
         }
-        ensure!(self.functions.len() == self.code.len(), "a function has no code");
+        ensure!(self.functions.len() == self.code.len(), "the function and code sections differ in length");
         Ok(())
     }
 
     fn finish(self) -> Vec<u8> {
         let mut types = TypeSection::new();
-        let mut places = wasm_encoder::reencode::RoundtripReencoder;
-        for kind in self.types {
-            types.ty().func_type(&places.func_type(kind).expect("it was taken from a module"));
+        let mut encoder = wasm_encoder::reencode::RoundtripReencoder;
+        for func_type in self.types {
+            types.ty().func_type(&encoder.func_type(func_type).expect("it was parsed from a valid module"));
         }
         let mut imports = ImportSection::new();
         for import in self.tables.into_iter().chain(self.memories).chain(self.globals) {
-            places.parse_import(&mut imports, import).expect("it was taken from a module");
+            encoder.parse_import(&mut imports, import).expect("it was parsed from a valid module");
         }
         let mut module = Module::new();
         module.section(&types).section(&imports).section(&self.functions).section(&self.elements);
@@ -159,11 +157,11 @@ impl<'a> Merged<'a> {
     }
 }
 
-/// Where a thing is among all; adds it if it is new.
-fn place<T>(all: &mut Vec<T>, new: T, is_same: impl Fn(&T, &T) -> bool) -> Result<u32> {
-    let at = all.iter().position(|old| is_same(old, &new)).unwrap_or_else(|| {
-        all.push(new);
-        all.len() - 1
+/// Returns the index of `new` in `items`, appending it if it is not there yet.
+fn intern<T>(items: &mut Vec<T>, new: T, is_same: impl Fn(&T, &T) -> bool) -> Result<u32> {
+    let index = items.iter().position(|old| is_same(old, &new)).unwrap_or_else(|| {
+        items.push(new);
+        items.len() - 1
     });
-    Ok(u32::try_from(at)?)
+    Ok(u32::try_from(index)?)
 }

@@ -1,4 +1,4 @@
-//! wasm-bindgen's test runner, as cargo calls it: `run-tests TESTS.wasm …`.
+//! wasm-bindgen's test runner, which cargo invokes as `run-tests TESTS.wasm …`.
 
 fn main() -> anyhow::Result<()> {
     wasm_bindgen_cli::wasm_bindgen_test_runner::run_cli_with_args(std::env::args_os())

@@ -1,4 +1,4 @@
-//! One heading, drawn by Yew.
+//! A minimal Yew application that renders one heading: the baseline for the page load benchmarks.
 
 use yew::prelude::*;
 

@@ -10,27 +10,31 @@ permissions:
   contents: read
 
 env:
-  # A fresh checkout gains nothing from what speeds up the next build, and nobody looks at it with a debugger.
+  # Incremental compilation and debug information only cost time in CI.
   CARGO_INCREMENTAL: 0
   CARGO_PROFILE_DEV_DEBUG: 0
 
 jobs:
-  # `.ci/run` does all of it on one machine.
+  # `.ci/run` runs the same two tiers on one machine.
   test:
     strategy:
       fail-fast: false
       matrix:
-        # The wasm tests compile the whole program once more: once a day.
-        groups: ${{ fromJSON(github.event_name == 'schedule' && '["browser"]' || '["lint native", "e2e install"]') }}
+        # Changes run the two halves of the full tier in parallel. The nightly run adds the wasm-bindgen tests, which
+        # compile the whole app once more.
+        groups: ${{ fromJSON(github.event_name == 'schedule' && '["full", "browser"]' || '["quick", "extended"]') }}
     name: ${{ matrix.groups }}
     runs-on: ubuntu-latest
     timeout-minutes: 60
+    env:
+      # A browser test that passes only on retry is always reported, and fails the nightly run.
+      FAULTLINE_FAIL_ON_FLAKY: ${{ github.event_name == 'schedule' && '1' || '' }}
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
           node-version: 24
-      # The runner has rustup, Python, Chrome and chromedriver; `cargo xtask` sets up the rest.
+      # The runner has rustup, Python, Chrome and chromedriver; `cargo xtask` installs the rest.
       - run: rustup toolchain install stable --profile minimal && rustup default stable
       - uses: actions/cache@v4
         with:

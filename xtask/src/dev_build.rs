@@ -1,111 +1,110 @@
-//! The site of the development server: what is needed to look at pages, and nothing more.
+//! Builds the development server's site, with only what is needed to view pages.
 //!
 //! ```text
-//! src/     ─cargo▶ program in one piece ──┐
-//! content/ ─faultline-content▶ texts ─────┼─▶ target/site/dev, with one page without text for all addresses
-//! static/  ───────────────────────────────┘
+//! src/     ─cargo▶ unsplit wasm bundle ────────┐
+//! content/ ─faultline-content▶ content bundles ┼─▶ target/site/dev, with one app shell for all routes
+//! static/  ────────────────────────────────────┘
 //! ```
 //!
-//! The program can draw every page itself, so none is prerendered: that would mean compiling all of it a second time,
-//! for this machine. What only the native program knows is asked of it when a page calls for it ([`knobs`]).
+//! The app can render every route in the browser, so nothing is prerendered: that would mean compiling the app a second
+//! time, natively. The only data that needs the native binary is generated on request ([`embed_options`]).
 
 use crate::{
-    build::{self, Kind},
-    precache, setup, shell,
+    build::{self, Mode, WorkDir},
+    files, precache, setup, shell,
 };
-use anyhow::{Context, Result};
+use anyhow::Result;
 use faultline_server::POLICY;
-use std::{fs, path::PathBuf, time::Instant};
+use std::{
+    path::{Path, PathBuf},
+    time::Instant,
+};
 
-/// The page that is shown at every address.
-pub const PAGE: &str = "shell.html";
-/// What the texts' program writes beside them: the part of the content that is compiled into the program.
-const INDEX: &str = "index.rs";
-/// Where the texts are, in the site and in its pages.
-const WORDS: &str = "words";
-/// How the names of files begin that say what can be locked and hidden in a lab.
-const KNOBS: &str = "lab-";
+/// The empty page that is served for every route.
+pub const APP_SHELL: &str = "shell.html";
+/// The generated Rust file with the part of the content that is compiled into the app.
+const CONTENT_INDEX: &str = "index.rs";
+/// The directory of the content bundles, in the site and in `faultline-content`'s output.
+const CONTENT_DIR: &str = "words";
+/// The file name prefix of a lab's embed options.
+const EMBED_OPTIONS_PREFIX: &str = "lab-";
 
-/// A step and how long it usually takes: at first, and after a change.
-type Step = (&'static str, &'static str, &'static str);
-
-const STEPS: [Step; 4] = [
-    ("tools", "some seconds on a new machine", "at once"),
-    ("texts", "a minute", "a second"),
-    ("program", "3 to 6 minutes", "half a minute"),
-    ("site", "a second", "a second"),
+/// Each step's name, and its typical duration in the first build and in a rebuild.
+const STEPS: [(&str, &str, &str); 4] = [
+    ("Checking tools", "a few seconds", "under a second"),
+    ("Compiling content", "a minute", "a second"),
+    ("Building the wasm bundle", "3 to 6 minutes", "half a minute"),
+    ("Assembling the site", "a second", "a second"),
 ];
 
-/// The site, and what is known of it.
-pub struct Site {
-    /// Where it is.
-    pub folder: PathBuf,
-    /// What the present program was compiled with; none if there is no such program.
-    index: Option<Vec<u8>>,
-    /// Whether all steps were taken once.
-    is_begun: bool,
+/// The development site, and the state needed to rebuild it incrementally.
+pub struct DevSite {
+    pub dir: PathBuf,
+    work: WorkDir,
+    /// The content index that the current wasm bundle was compiled with, or `None` if there is no valid bundle.
+    compiled_index: Option<Vec<u8>>,
+    built_once: bool,
 }
 
-impl Site {
-    /// A site that is not built yet.
-    pub fn new() -> Site {
-        Site { folder: crate::root().join(build::WORK).join("dev"), index: None, is_begun: false }
+impl DevSite {
+    /// Creates the site's state without building anything.
+    pub fn new() -> DevSite {
+        let dir = crate::root().join(build::WORK_DIR).join("dev");
+        DevSite { dir, work: WorkDir::new("serve"), compiled_index: None, built_once: false }
     }
 
-    /// Builds what a change calls for. If it `is_light`, no source of the program has changed.
-    pub fn build(&mut self, is_light: bool) -> Result<()> {
-        self.step(0, || setup::begin_build(false))?;
-        let texts = crate::root().join(build::WORK).join("texts");
+    /// Builds the site. The wasm is recompiled only if `code_changed` is set or the content index has changed.
+    pub fn build(&mut self, code_changed: bool) -> Result<()> {
+        self.step(0, || setup::prepare_build(Mode::Development))?;
+        let content = self.work.join("content");
         self.step(1, || {
             let mut cargo = shell::cargo();
             cargo.args(["run", "--quiet", "--package", "faultline-content", "--"]);
-            shell::run(cargo.arg(crate::root().join("content")).arg(&texts), "writing the texts")
+            shell::run(cargo.arg(crate::root().join("content")).arg(&content), "compiling the content")
         })?;
-        let index = fs::read(texts.join(INDEX)).context("the texts have no index")?;
-        if !is_light || self.index.as_ref() != Some(&index) {
-            self.index = None;
-            self.step(2, || build::program(Kind::Development).map(drop))?;
-            self.index = Some(index);
+        let index = files::read(&content.join(CONTENT_INDEX))?;
+        if code_changed || self.compiled_index.as_ref() != Some(&index) {
+            self.compiled_index = None;
+            self.step(2, || build::compile_wasm(Mode::Development, &self.work).map(drop))?;
+            self.compiled_index = Some(index);
         }
-        self.step(3, || self.put_together(&texts))?;
-        self.is_begun = true;
+        self.step(3, || self.assemble(&content))?;
+        self.built_once = true;
         Ok(())
     }
 
-    /// Takes a step, and says before how long it usually takes.
-    fn step(&self, at: usize, work: impl FnOnce() -> Result<()>) -> Result<()> {
-        let (name, first, later) = STEPS[at];
-        let usual = if self.is_begun { later } else { first };
-        println!("step {} of {}: {name} (usually {usual})", at + 1, STEPS.len());
+    /// Runs a step, printing its typical duration before and its actual duration after.
+    fn step(&self, index: usize, action: impl FnOnce() -> Result<()>) -> Result<()> {
+        let (name, first_build, rebuild) = STEPS[index];
+        let typical = if self.built_once { rebuild } else { first_build };
+        println!("[{}/{}] {name} (usually {typical})", index + 1, STEPS.len());
         let start = Instant::now();
-        work()?;
-        println!("  {}", shell::duration(start.elapsed()));
+        action()?;
+        println!("  {}", shell::format_duration(start.elapsed()));
         Ok(())
     }
 
-    fn put_together(&self, texts: &std::path::Path) -> Result<()> {
-        let work = crate::root().join(build::WORK);
-        let next = work.join("next-dev");
-        let site = build::named(Kind::Development, &next)?;
-        for path in crate::assets::files(&texts.join(WORDS))? {
-            build::copy(&texts.join(WORDS).join(&path), &next.join(WORDS).join(&path))?;
-        }
-        fs::write(next.join(PAGE), page(&site.template)).with_context(|| format!("cannot write {PAGE}"))?;
-        precache::write(&next, "/", false)?;
-        build::swap(&next, &self.folder, &work.join("last-dev"))
+    fn assemble(&self, content: &Path) -> Result<()> {
+        let site = build::stage_assets(Mode::Development, &self.work)?;
+        let staging = self.work.staging();
+        files::copy_dir(&content.join(CONTENT_DIR), &staging.join(CONTENT_DIR))?;
+        files::write(&staging.join(APP_SHELL), app_shell(&site.template))?;
+        precache::write(&staging, "/", false)?;
+        self.work.publish(&self.dir)
     }
 }
 
-/// The page for all addresses, of the template of all pages.
-fn page(template: &str) -> String {
+/// Turns the template into the app shell, with root-relative URLs and the Content Security Policy.
+fn app_shell(template: &str) -> String {
     let charset = "<meta charset=\"utf-8\">";
     template.replace(charset, &format!("{charset}{POLICY}")).replace("\"./", "\"/").replace("%DESCRIPTION%", "")
 }
 
-/// What of a lab can be locked and hidden, if that is what the path asks for: frames of other pages need it.
-pub fn knobs(path: &str) -> Option<Vec<u8>> {
-    let lab = path.strip_prefix(WORDS)?.strip_prefix('/')?.strip_prefix(KNOBS)?.strip_suffix(".txt")?;
-    println!("asking the native program what can be locked in {lab} (2 minutes if it must be compiled)");
+/// Generates the list of what an embedding page can lock and hide in a lab, if `path` names such a list.
+pub fn embed_options(path: &str) -> Option<Vec<u8>> {
+    let name = path.strip_prefix(CONTENT_DIR)?.strip_prefix('/')?;
+    let lab = name.strip_prefix(EMBED_OPTIONS_PREFIX)?.strip_suffix(".txt")?;
+    println!("Generating the embed options of {lab} (2 minutes if the CLI has to be compiled first)");
     let mut cargo = shell::cargo();
     cargo.args(["run", "--quiet", "--package", "faultline", "--", "knobs", lab]);
     shell::output(&mut cargo).map(String::into_bytes)
@@ -116,15 +115,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_page_for_all_addresses_starts_at_the_root() {
-        let page = page("<meta charset=\"utf-8\"><p data-root=\"./\"><script src=\"./assets/a.js\">");
+    fn the_app_shell_has_root_relative_urls_and_a_csp() {
+        let page = app_shell("<meta charset=\"utf-8\"><p data-root=\"./\"><script src=\"./assets/a.js\">");
         assert!(page.contains("data-root=\"/\"") && page.contains("src=\"/assets/a.js\""), "{page}");
         assert!(page.contains("Content-Security-Policy"), "{page}");
     }
 
     #[test]
-    fn only_a_lab_is_asked_for_what_can_be_locked() {
-        assert_eq!(knobs("words/cards-cap.bin"), None);
-        assert_eq!(knobs("assets/lab-cap.txt"), None);
+    fn embed_options_ignores_other_paths() {
+        assert_eq!(embed_options("words/cards-cap.bin"), None);
+        assert_eq!(embed_options("assets/lab-cap.txt"), None);
     }
 }

@@ -1,136 +1,133 @@
-//! What a visitor downloads before a page is interactive: the page, and all that it refers to, directly or not.
+//! Computes each page's first load: what a visitor downloads before the page is interactive.
 //!
-//! The texts that a page waits for are among that, because it asks the browser to fetch them with the program. Those
-//! that it fetches once it is idle, for the next page, are no part of its first load; nor are the scripts that another
-//! one imports when something calls for them, and the manifest and icons, which only who installs the site needs.
+//! That is the page and everything it refers to, transitively, including the content bundles that it preloads. It
+//! excludes fonts, content that is prefetched when idle, dynamically imported scripts, and the web app manifest and
+//! icons, which matter only for installation.
 
 use crate::{
-    assets, lms, single_file,
+    files, lms, references, single_file,
     sizes::{self, Size},
-    verify_site::normalised,
 };
-use anyhow::{Context, Result};
+use anyhow::Result;
 use std::{
     collections::{BTreeMap, BTreeSet},
-    fs,
     path::Path,
 };
 
-/// What the path of every file of the words begins with.
-const WORDS: &str = "assets/words-";
-const PAGE: &str = "index.html";
-/// Where pictures are that a page names for other sites.
-pub const PREVIEWS: &str = "pictures/";
-/// Where pictures are that a page names for whoever installs it.
-const ICONS: &str = "icons/";
+/// The path prefix of the content bundles.
+const CONTENT_PREFIX: &str = "assets/words-";
+const INDEX_PAGE: &str = "index.html";
+/// The directory of the link preview images.
+pub const PREVIEWS_DIR: &str = "pictures/";
+/// The directory of the web app's icons.
+const ICONS_DIR: &str = "icons/";
 
-/// What one page loads before it is interactive.
+/// The files that one page loads before it is interactive.
 #[derive(Debug)]
-pub struct Load {
-    /// The address of the page from the site's root; empty or with a slash at the end.
-    pub address: String,
-    /// The files by path from the root of the site, the page among them.
+pub struct FirstLoad {
+    /// The page's path relative to the site's root: empty, or with a trailing slash.
+    pub route: String,
+    /// File sizes by path, including the page itself.
     pub files: BTreeMap<String, Size>,
 }
 
-impl Load {
-    /// What the page is called in tables.
+impl FirstLoad {
+    /// Returns the page's name for reports.
     pub fn name(&self) -> &str {
-        if self.address.is_empty() { "home" } else { self.address.trim_end_matches('/') }
+        if self.route.is_empty() { "home" } else { self.route.trim_end_matches('/') }
     }
 
-    /// All files together.
     pub fn total(&self) -> Size {
-        self.of("")
+        self.total_with_suffix("")
     }
 
-    /// The files whose names end so.
-    pub fn of(&self, ending: &str) -> Size {
-        self.files.iter().filter(|(path, _)| path.ends_with(ending)).map(|(_, size)| *size).sum()
+    /// Returns the total size of the files whose names end with `suffix`.
+    pub fn total_with_suffix(&self, suffix: &str) -> Size {
+        self.files.iter().filter(|(path, _)| path.ends_with(suffix)).map(|(_, size)| *size).sum()
     }
 }
 
-/// What each page of the site loads, home first; `sizes` are those of all files.
-pub fn loads(site: &Path, sizes: &BTreeMap<String, Size>) -> Result<Vec<Load>> {
-    let mut addresses: Vec<&str> = sizes.keys().filter_map(|path| path.strip_suffix(PAGE)).collect();
-    addresses.sort();
-    let load = |address: &str| {
+/// Returns the first load of every page, starting with the home page. `sizes` comes from [`file_sizes`].
+pub fn of_all_pages(site: &Path, sizes: &BTreeMap<String, Size>) -> Result<Vec<FirstLoad>> {
+    let mut routes: Vec<&str> = sizes.keys().filter_map(|path| path.strip_suffix(INDEX_PAGE)).collect();
+    routes.sort();
+    let load = |route: &str| {
         let mut files = sizes.clone();
-        let reached = reached(site, &format!("{address}{PAGE}"), Scope::AtOnce)?;
-        // Text can be read before its font is there.
-        files.retain(|path, _| reached.contains(path) && !is_font(path));
-        Ok(Load { address: address.to_string(), files })
+        let reachable = reachable_files(site, &format!("{route}{INDEX_PAGE}"), Scope::Eager)?;
+        // Fonts do not block rendering.
+        files.retain(|path, _| reachable.contains(path) && !is_font(path));
+        Ok(FirstLoad { route: route.to_string(), files })
     };
-    addresses.into_iter().map(load).collect()
+    routes.into_iter().map(load).collect()
 }
 
-/// Whether a file of the site, by its path from the root, holds words.
-pub fn is_words(path: &str) -> bool {
-    path.starts_with(WORDS)
+/// Returns whether a path, relative to the site's root, is in the directory of content bundles.
+pub fn is_content(path: &str) -> bool {
+    path.starts_with(CONTENT_PREFIX)
 }
 
-/// Whether a file is a font.
 pub fn is_font(path: &str) -> bool {
     path.ends_with(".woff2")
 }
 
-/// The sizes of all files of a site, by path; without downloads, which no visitor's page loads.
-pub fn sizes(site: &Path) -> Result<BTreeMap<String, Size>> {
-    let mut files = assets::files(site)?;
-    files.retain(|path| ![lms::FOLDER, PREVIEWS, single_file::FILE].iter().any(|folder| path.starts_with(folder)));
+/// Measures all files of a site, except the downloads and preview images, which no page loads.
+pub fn file_sizes(site: &Path) -> Result<BTreeMap<String, Size>> {
+    let mut files = files::list(site)?;
+    files.retain(|path| {
+        ![lms::PACKAGES_DIR, PREVIEWS_DIR, single_file::FILE_NAME].iter().any(|dir| path.starts_with(dir))
+    });
     let sizes = sizes::measure(site, &files)?;
     Ok(files.into_iter().zip(sizes).collect())
 }
 
-/// What of a page's files is meant.
+/// The references that [`reachable_files`] follows.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Scope {
-    /// What every visit loads.
-    AtOnce,
-    /// And what some visits load later.
-    Ever,
+    /// Only files that every visit loads.
+    Eager,
+    /// Lazy-loaded files too.
+    IncludingLazy,
 }
 
-/// A page and all that it refers to, directly or not, except other pages.
-pub fn reached(site: &Path, page: &str, scope: Scope) -> Result<BTreeSet<String>> {
-    let all = assets::files(site)?;
-    let mut open = vec![page.to_string()];
-    let mut reached = BTreeSet::new();
-    while let Some(path) = open.pop() {
-        // Several files may refer to it before its turn comes.
-        if !reached.insert(path.clone()) {
+/// Returns `page` and all files that it refers to, transitively, except other pages.
+pub fn reachable_files(site: &Path, page: &str, scope: Scope) -> Result<BTreeSet<String>> {
+    let existing = files::list(site)?;
+    let mut pending = vec![page.to_string()];
+    let mut reachable = BTreeSet::new();
+    while let Some(path) = pending.pop() {
+        // A file can be queued more than once.
+        if !reachable.insert(path.clone()) {
             continue;
         }
-        let bytes = fs::read(site.join(&path)).with_context(|| format!("cannot read {path}"))?;
+        let bytes = files::read(&site.join(&path))?;
         let text = String::from_utf8(bytes).unwrap_or_default();
-        let is_meant = |reference: &assets::Reference| scope == Scope::Ever || !reference.is_lazy;
-        open.extend(assets::references(&path, &text).into_iter().filter(is_meant).filter_map(|reference| {
-            let target = normalised(&path, &text[reference.range])?;
-            // A page names the parts of the program that it needs; the script that fetches them names all.
-            let is_part = path.ends_with(".js") && target.ends_with(".bin");
-            let is_later = is_part
-                || [".html", ".webmanifest"].iter().any(|end| target.ends_with(end))
-                || [ICONS, PREVIEWS].iter().any(|folder| target.starts_with(folder));
-            let is_new = !is_later && all.contains(&target) && !reached.contains(&target);
+        let is_in_scope = |reference: &references::Reference| scope == Scope::IncludingLazy || !reference.is_lazy;
+        pending.extend(references::find(&path, &text).into_iter().filter(is_in_scope).filter_map(|reference| {
+            let target = references::resolve(&path, &text[reference.range])?;
+            // The loader lists every chunk file, so only those that the page itself preloads count.
+            let is_chunk = path.ends_with(".js") && target.ends_with(".bin");
+            let is_excluded = is_chunk
+                || [".html", ".webmanifest"].iter().any(|extension| target.ends_with(extension))
+                || [ICONS_DIR, PREVIEWS_DIR].iter().any(|dir| target.starts_with(dir));
+            let is_new = !is_excluded && existing.contains(&target) && !reachable.contains(&target);
             is_new.then_some(target)
         }));
     }
-    Ok(reached)
+    Ok(reachable)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use std::env;
+    use crate::files::TempDir;
 
     #[test]
-    fn a_page_loads_what_it_refers_to_and_no_other_pages_texts() {
-        let site = env::temp_dir().join(format!("faultline-load-{}", std::process::id()));
+    fn a_first_load_includes_only_eager_references() {
         let page = |root: &str, head: &str| {
-            let words = format!(r#"data-words="{root}assets/words-1/""#);
+            let content = format!(r#"data-words="{root}assets/words-1/""#);
             let icon = format!(r#"<link rel="apple-touch-icon" href="{root}icons/a.png">"#);
             let script = format!(r#"{icon}<script src="{root}assets/boot.js"></script>"#);
-            format!(r#"<html {words}>{head}<link href="{root}assets/a.css">{script}<a href="{root}"></a>"#)
+            format!(r#"<html {content}>{head}<link href="{root}assets/a.css">{script}<a href="{root}"></a>"#)
         };
         let preload = r#"<link rel="preload" href="../../assets/words-1/concept-a.bin" as="fetch">
             <meta property="og:image" content="../../pictures/topics-a.png">"#;
@@ -152,24 +149,19 @@ mod tests {
             ("icons/a.png", "".into()),
             ("pictures/topics-a.png", "".into()),
         ];
-        for (path, text) in &files {
-            let path = site.join(path);
-            fs::create_dir_all(path.parent().expect("a folder")).expect("a folder");
-            fs::write(path, text).expect("a file");
-        }
+        let site = TempDir::new(&files);
         let sizes = files.iter().map(|(path, _)| (path.to_string(), Size { raw: 1, gzip: 2, brotli: 3 })).collect();
-        let loads = loads(&site, &sizes).expect("all files can be read");
-        let check = |load: &Load, name: &str, expect: &[&str]| {
+        let loads = of_all_pages(&site.0, &sizes).unwrap();
+        let check = |load: &FirstLoad, name: &str, expected: &[&str]| {
             assert_eq!(load.name(), name);
-            assert_eq!(load.files.keys().collect::<Vec<_>>(), expect, "{name}");
-            assert_eq!(load.total().gzip, 2 * expect.len() as u64);
-            assert_eq!(load.of(".css").raw, 1);
+            assert_eq!(load.files.keys().collect::<Vec<_>>(), expected, "{name}");
+            assert_eq!(load.total().gzip, 2 * expected.len() as u64);
+            assert_eq!(load.total_with_suffix(".css").raw, 1);
         };
         assert_eq!(loads.len(), 2);
-        let loads_of_all = ["assets/a.css", "assets/b.svg", "assets/boot.js", "assets/now.js"];
-        check(&loads[0], "home", &[&loads_of_all[..], &["index.html"]].concat());
-        let with_words = ["assets/words-1/concept-a.bin", "topics/a/index.html"];
-        check(&loads[1], "topics/a", &[&loads_of_all[..], &with_words].concat());
-        fs::remove_dir_all(site).expect("the folder goes");
+        let common = ["assets/a.css", "assets/b.svg", "assets/boot.js", "assets/now.js"];
+        check(&loads[0], "home", &[&common[..], &["index.html"]].concat());
+        let with_content = ["assets/words-1/concept-a.bin", "topics/a/index.html"];
+        check(&loads[1], "topics/a", &[&common[..], &with_content].concat());
     }
 }

@@ -1,45 +1,44 @@
-//! Just enough HTML to look at tags: names, attributes, and whether a script or style has a body.
+//! A minimal HTML scanner that yields opening tags, their attributes, and the bodies of scripts and styles.
 //!
-//! Left out: everything that our own pages do not contain, such as CDATA and attributes without quotes that hold `>`.
+//! It reads only the site's own pages, so it does not support CDATA, or `>` in an unquoted attribute value.
 
 /// An opening tag.
 #[derive(Debug, PartialEq)]
 pub struct Tag<'a> {
-    /// Line in the file, from 1.
+    /// The 1-based line number.
     pub line: usize,
-    /// Name as written.
     pub name: &'a str,
-    /// Attributes in order; one without a value has an empty one.
+    /// Names and values in source order. A boolean attribute has an empty value.
     pub attributes: Vec<(&'a str, &'a str)>,
-    /// The text up to the end tag, for `script` and `style` only.
+    /// The text up to the end tag. Empty except for `script` and `style`.
     pub body: &'a str,
 }
 
 impl<'a> Tag<'a> {
-    /// The value of an attribute.
+    /// Returns the value of an attribute.
     pub fn get(&self, name: &str) -> Option<&'a str> {
         let found = self.attributes.iter().find(|(key, _)| *key == name);
         found.map(|(_, value)| *value)
     }
 }
 
-/// All opening tags of a page in order; those inside comments, scripts and styles are none.
+/// Returns a page's opening tags in order, skipping the contents of comments, scripts and styles.
 pub fn tags(page: &str) -> Vec<Tag<'_>> {
     let mut tags = Vec::new();
-    let mut at = 0;
-    while let Some(open) = page[at..].find('<').map(|i| at + i) {
+    let mut offset = 0;
+    while let Some(open) = page[offset..].find('<').map(|i| offset + i) {
         let rest = &page[open..];
         if rest.starts_with("<!--") {
-            at = after(page, open, "-->");
+            offset = skip_past(page, open, "-->");
         } else if !rest[1..].starts_with(|c: char| c.is_ascii_alphabetic()) {
-            at = open + 1;
+            offset = open + 1;
         } else {
             let (mut tag, end) = read_tag(page, open);
-            at = end;
+            offset = end;
             if matches!(tag.name, "script" | "style") {
                 let close = page[end..].find("</").map_or(page.len(), |i| end + i);
                 tag.body = &page[end..close];
-                at = close;
+                offset = close;
             }
             tags.push(tag);
         }
@@ -47,38 +46,39 @@ pub fn tags(page: &str) -> Vec<Tag<'_>> {
     tags
 }
 
-/// Reads the tag at `open` and tells where it ends.
+/// Parses the tag that starts at `open`. Returns it and the offset of its end.
 fn read_tag(page: &str, open: usize) -> (Tag<'_>, usize) {
     let ends_name = |c: char| c.is_whitespace() || matches!(c, '>' | '/' | '=');
-    let word = |from: usize| page[from..].find(ends_name).map_or(page.len(), |i| from + i);
-    let mut at = word(open + 1);
+    let name_end = |from: usize| page[from..].find(ends_name).map_or(page.len(), |i| from + i);
+    let mut offset = name_end(open + 1);
     let mut tag = Tag {
         line: page[..open].matches('\n').count() + 1,
-        name: &page[open + 1..at],
+        name: &page[open + 1..offset],
         attributes: Vec::new(),
         body: "",
     };
     loop {
-        at += page[at..].len() - page[at..].trim_start_matches(|c: char| c.is_whitespace() || c == '/').len();
-        match page[at..].chars().next() {
+        offset +=
+            page[offset..].len() - page[offset..].trim_start_matches(|c: char| c.is_whitespace() || c == '/').len();
+        match page[offset..].chars().next() {
             None => return (tag, page.len()),
-            Some('>') => return (tag, at + 1),
-            Some('=') => at += 1, // a stray one
+            Some('>') => return (tag, offset + 1),
+            Some('=') => offset += 1, // a stray equals sign
             Some(_) => {
-                let end = word(at);
-                let key = &page[at..end];
+                let end = name_end(offset);
+                let key = &page[offset..end];
                 let (value, next) = read_value(page, end);
                 tag.attributes.push((key, value));
-                at = next;
+                offset = next;
             }
         }
     }
 }
 
-/// Reads `="value"` at `at`, if there is one, and tells where it ends.
-fn read_value(page: &str, at: usize) -> (&str, usize) {
-    let Some(value) = page[at..].trim_start().strip_prefix('=') else {
-        return ("", at);
+/// Parses an optional `="value"` at `offset`. Returns the value and the offset of its end.
+fn read_value(page: &str, offset: usize) -> (&str, usize) {
+    let Some(value) = page[offset..].trim_start().strip_prefix('=') else {
+        return ("", offset);
     };
     let value = value.trim_start();
     let start = page.len() - value.len();
@@ -95,27 +95,27 @@ fn read_value(page: &str, at: usize) -> (&str, usize) {
     }
 }
 
-fn after(page: &str, from: usize, mark: &str) -> usize {
-    page[from..].find(mark).map_or(page.len(), |i| from + i + mark.len())
+fn skip_past(page: &str, from: usize, needle: &str) -> usize {
+    page[from..].find(needle).map_or(page.len(), |i| from + i + needle.len())
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn check(page: &str, expect: &[&str]) {
-        let shown: Vec<String> = tags(page)
+    fn check(page: &str, expected: &[&str]) {
+        let actual: Vec<String> = tags(page)
             .iter()
             .map(|tag| {
                 let attributes: String = tag.attributes.iter().map(|(k, v)| format!(" {k}={v}")).collect();
                 format!("{} {}{attributes}|{}", tag.line, tag.name, tag.body)
             })
             .collect();
-        assert_eq!(shown, expect, "{page}");
+        assert_eq!(actual, expected, "{page}");
     }
 
     #[test]
-    fn tags_have_lines_names_and_attributes() {
+    fn parses_lines_names_and_attributes() {
         check(
             "<!doctype html>\n<html lang=\"en\">\n<a href='x > y' hidden>t</a><br/>",
             &["2 html lang=en|", "3 a href=x > y hidden=|", "3 br|"],
@@ -124,14 +124,14 @@ mod tests {
     }
 
     #[test]
-    fn comments_and_scripts_hide_what_looks_like_a_tag() {
+    fn ignores_tags_in_comments_and_scripts() {
         check("<!-- <a> --><b>", &["1 b|"]);
         check("<script src=x>if (a<b) 1</script><i>", &["1 script src=x|if (a<b) 1", "1 i|"]);
         check("1 < 2 <u>", &["1 u|"]);
     }
 
     #[test]
-    fn a_page_that_breaks_off_ends_the_search() {
+    fn tolerates_truncated_input() {
         check("<a href=\"x", &["1 a href=x|"]);
         check("<a", &["1 a|"]);
         check("<!-- ", &[]);

@@ -1,32 +1,31 @@
-//! The site's `LICENSE.txt`: our licence, and those of the fonts and scripts of others that go along.
+//! Generates the site's `LICENSE.txt`: Faultline's licence, then those of the bundled fonts and npm modules.
 
-use crate::{assets, setup};
-use anyhow::{Context, Result};
-use std::{fs, path::PathBuf};
+use crate::{files, setup};
+use anyhow::Result;
+use std::path::PathBuf;
 
-/// How the paths of the fonts' licences begin, in `static/`. The font's name follows.
-pub const OF_FONTS: &str = "fonts/OFL-";
+/// The path prefix of font licences within `static/`. The font's name follows it.
+pub const FONT_LICENCE_PREFIX: &str = "fonts/OFL-";
 
-/// The whole text.
+/// Returns the text of `LICENSE.txt`.
 ///
 /// # Errors
-/// A licence is not there; those of scripts come with `cargo xtask setup`.
-pub fn of_site() -> Result<String> {
-    joined(of_fonts()?.into_iter().chain(setup::script_licences()))
+/// Fails if a licence file is missing. Those of the npm modules are installed by `cargo xtask setup`.
+pub fn site_licence() -> Result<String> {
+    concatenate(font_licences()?.into_iter().chain(setup::vendored_licences()))
 }
 
-/// Each font's name, and the file of its licence.
-fn of_fonts() -> Result<Vec<(String, PathBuf)>> {
-    let folder = crate::root().join("static");
-    let named = |path: String| Some((path.strip_prefix(OF_FONTS)?.replace(".txt", ""), folder.join(&path)));
-    Ok(assets::files(&folder)?.into_iter().filter_map(named).collect())
+/// Returns each font's name and licence file.
+fn font_licences() -> Result<Vec<(String, PathBuf)>> {
+    let dir = crate::root().join("static");
+    let licence = |path: String| Some((path.strip_prefix(FONT_LICENCE_PREFIX)?.replace(".txt", ""), dir.join(&path)));
+    Ok(files::list(&dir)?.into_iter().filter_map(licence).collect())
 }
 
-fn joined(others: impl Iterator<Item = (String, PathBuf)>) -> Result<String> {
-    let read = |file: PathBuf| fs::read_to_string(&file).with_context(|| format!("cannot read {}", file.display()));
-    let mut text = read(crate::root().join("LICENSE"))?;
-    for (name, file) in others {
-        text += &format!("\n\n--- {name}, which this site uses\n\n{}", read(file)?);
+fn concatenate(third_party: impl Iterator<Item = (String, PathBuf)>) -> Result<String> {
+    let mut text = files::read_to_string(&crate::root().join("LICENSE"))?;
+    for (name, file) in third_party {
+        text += &format!("\n\n--- {name}, which this site uses\n\n{}", files::read_to_string(&file)?);
     }
     Ok(text)
 }
@@ -36,15 +35,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_font_takes_its_licence_along_after_ours() {
-        let text = joined(of_fonts().expect("the fonts").into_iter()).expect("all files");
-        let parts: Vec<&str> = text.split("\n\n--- ").collect();
-        assert!(parts[0].starts_with("MIT License"), "{text}");
-        for font in assets::files(&crate::root().join("static/fonts")).expect("the fonts") {
+    fn every_font_licence_follows_the_project_licence() {
+        let text = concatenate(font_licences().unwrap().into_iter()).unwrap();
+        let sections: Vec<&str> = text.split("\n\n--- ").collect();
+        assert!(sections[0].starts_with("MIT License"), "{text}");
+        for font in files::list(&crate::root().join("static/fonts")).unwrap() {
             let Some(font) = font.strip_suffix(".woff2") else { continue };
             let family = font.split('-').next().unwrap_or(font);
-            let is_its = |part: &&str| part.starts_with(family) && part.contains("SIL OPEN FONT LICENSE");
-            assert!(parts.iter().any(is_its), "{font} has no licence");
+            let covers_font = |section: &&str| section.starts_with(family) && section.contains("SIL OPEN FONT LICENSE");
+            assert!(sections.iter().any(covers_font), "{font} has no licence");
         }
     }
 }

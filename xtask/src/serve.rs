@@ -1,17 +1,15 @@
-//! The development server: builds, serves, watches, rebuilds, and tells the open pages to reload.
+//! The development server: rebuilds the site when a source changes, and live-reloads open pages.
 //!
-//! Where only texts, scripts or style sheets changed, the program is not compiled: they are on screen within seconds.
+//! Changes to content, scripts and style sheets usually need no compilation and appear within seconds. [`dev_build`]
+//! writes the site to `target/site/dev`, leaving `dist/` alone. After a failed build the server keeps the last good
+//! site, and reports the failure in the terminal and in a banner on the page.
 //!
-//! [`dev_build`](crate::dev_build) makes the site, in `target/site/dev`, so that `dist/` holds nothing but what `build` put
-//! there. A failing build keeps the last good site and says so in the terminal and in a bar on the page. Changes are
-//! noticed by looking at the files' times a few times a second: hundreds of files are nothing, and it works on every
-//! file system.
-//!
-//! How files are answered stands in `crates/server`, which the installed program has in common with it.
+//! HTTP handling is in [`faultline_server`], which the installed CLI uses too.
 
 use crate::{
-    dev_build::{self, Site},
+    dev_build::{self, DevSite},
     shell,
+    watch::Snapshot,
 };
 use anyhow::{Error, Result};
 use faultline_server::{LOST, Request};
@@ -23,178 +21,119 @@ use std::{
     time::{Duration, Instant, SystemTime},
 };
 
-/// What a change of leads to a new build.
-const WATCHED: &[&str] = &["src", "crates", "content", "static", "index.html", "Cargo.toml", "Cargo.lock", "build"];
-/// What of it is no part of the program. `content` is, but for its texts.
-const BESIDE: &[&str] = &["content", "static", "index.html"];
-/// How this command is called, where another port is needed.
-const SELF: &str = "cargo xtask serve";
-/// How often files are looked at.
-const LOOK: Duration = Duration::from_millis(300);
-/// How long a page's question for news is kept open.
-const WAIT_MAX: Duration = Duration::from_secs(25);
+/// The command to suggest when the port is taken.
+const COMMAND: &str = "cargo xtask serve";
+const LONG_POLL_TIMEOUT: Duration = Duration::from_secs(25);
 
-const RELOAD: &str = include_str!("../tools/reload.js");
+const RELOAD_SCRIPT: &str = include_str!("../tools/reload.js");
 const RELOAD_TAG: &str = "<script type=\"module\" src=\"/__dev/reload.js\"></script>";
 
-/// Which build the site is from.
-#[derive(Default)]
-struct News {
-    state: Mutex<State>,
-    changed: Condvar,
-}
-
+/// The status of the latest build.
 #[derive(Clone, Copy, Default)]
-struct State {
-    build: u64,
+struct BuildStatus {
+    id: u64,
     failed: bool,
 }
 
-/// Builds and serves until stopped.
-pub fn run(port: u16) -> Result<()> {
-    let (server, _) = faultline_server::listen(port, SELF).map_err(Error::msg)?;
-    let mut site = Site::new();
-    let news = Arc::new(News::default());
-    // A start later than all earlier ones: a page left open from yesterday notices the restart.
-    let first = SystemTime::UNIX_EPOCH.elapsed().map_or(0, |time| time.as_secs());
-    news.tell(|state| state.build = first);
-    let mut seen = looked();
-    let (folder, shared) = (site.folder.clone(), news.clone());
-    thread::spawn(move || {
-        faultline_server::answer_each(&server, move |request| answer(request, &folder, &shared));
-    });
-    println!("http://127.0.0.1:{port}/ shows the playground once it is built (stop with Ctrl-C)");
-    rebuild(&mut site, &news, false);
-    loop {
-        thread::sleep(LOOK);
-        let now = looked();
-        if now != seen {
-            let now = settled(now);
-            let is_light = is_beside(&seen, &now);
-            seen = now;
-            println!("\nsomething changed");
-            rebuild(&mut site, &news, is_light);
-        }
-    }
+/// A shared [`BuildStatus`] that open pages long-poll.
+#[derive(Default)]
+struct LiveReload {
+    status: Mutex<BuildStatus>,
+    changed: Condvar,
 }
 
-/// Serves a folder on a free port, in the background until the program ends; gives the address.
-pub fn serve_folder(folder: PathBuf) -> Result<String> {
-    let (server, address) = faultline_server::listen(0, SELF).map_err(Error::msg)?;
-    let read = move |path: &str| fs::read(folder.join(path)).ok();
-    thread::spawn(move || {
-        faultline_server::answer_each(&server, move |request| faultline_server::answer(request, &read));
-    });
-    Ok(format!("http://{address}/"))
-}
-
-/// Builds, and tells the open pages.
-fn rebuild(site: &mut Site, news: &News, is_light: bool) {
-    let start = Instant::now();
-    let result = site.build(is_light);
-    match &result {
-        Ok(()) => println!("built in {}", shell::duration(start.elapsed())),
-        Err(error) => eprintln!("\nerror: {error:#}\n(the last good build stays; waiting for a change)"),
-    }
-    news.tell(|state| {
-        state.build += 1;
-        state.failed = result.is_err();
-    });
-}
-
-// --- Watching
-
-/// Paths, times and sizes of files.
-type Seen = Vec<(PathBuf, Option<SystemTime>, u64)>;
-
-/// Whether all that changed lies beside the program.
-fn is_beside(before: &Seen, now: &Seen) -> bool {
-    let is_light = |path: &Path| BESIDE.iter().any(|name| path.starts_with(crate::root().join(name)));
-    let changed =
-        |one: &Seen, other: &Seen| one.iter().filter(|file| !other.contains(file)).all(|file| is_light(&file.0));
-    changed(before, now) && changed(now, before)
-}
-
-/// All watched files.
-fn looked() -> Seen {
-    let mut found = Vec::new();
-    for name in WATCHED {
-        look(&crate::root().join(name), &mut found);
-    }
-    found
-}
-
-fn look(path: &Path, found: &mut Seen) {
-    let Ok(data) = fs::metadata(path) else {
-        return; // it went while we looked
-    };
-    if data.is_dir() {
-        let mut entries: Vec<_> = fs::read_dir(path).into_iter().flatten().flatten().map(|e| e.path()).collect();
-        entries.sort();
-        entries.iter().for_each(|entry| look(entry, found));
-    } else {
-        found.push((path.to_path_buf(), data.modified().ok(), data.len()));
-    }
-}
-
-/// Waits until nothing changes any more: an editor saves several files one after another.
-fn settled(mut last: Seen) -> Seen {
-    loop {
-        thread::sleep(LOOK / 2);
-        let now = looked();
-        if now == last {
-            return now;
-        }
-        last = now;
-    }
-}
-
-// --- Answering
-
-impl News {
-    fn lock(&self) -> MutexGuard<'_, State> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+impl LiveReload {
+    fn lock(&self) -> MutexGuard<'_, BuildStatus> {
+        self.status.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn tell(&self, change: impl FnOnce(&mut State)) {
+    fn update(&self, change: impl FnOnce(&mut BuildStatus)) {
         change(&mut self.lock());
         self.changed.notify_all();
     }
 
-    /// The state as soon as it is another build than `seen`, or after [`WAIT_MAX`].
-    fn after(&self, seen: Option<u64>) -> State {
-        let unchanged = |state: &mut State| Some(state.build) == seen;
-        let waited = self.changed.wait_timeout_while(self.lock(), WAIT_MAX, unchanged);
-        *waited.unwrap_or_else(PoisonError::into_inner).0
+    /// Returns the status as soon as its id differs from `seen_id`, or after [`LONG_POLL_TIMEOUT`].
+    fn wait_for_change(&self, seen_id: Option<u64>) -> BuildStatus {
+        let unchanged = |status: &mut BuildStatus| Some(status.id) == seen_id;
+        let result = self.changed.wait_timeout_while(self.lock(), LONG_POLL_TIMEOUT, unchanged);
+        *result.unwrap_or_else(PoisonError::into_inner).0
     }
 }
 
-fn answer(request: Request, folder: &Path, news: &News) {
+/// Builds and serves the site until the process is stopped.
+pub fn run(port: u16) -> Result<()> {
+    let (listener, _) = faultline_server::listen(port, COMMAND).map_err(Error::msg)?;
+    let mut site = DevSite::new();
+    let reload = Arc::new(LiveReload::default());
+    // Starting the ids at the current time lets a page from an earlier server process notice the restart.
+    let first_id = SystemTime::UNIX_EPOCH.elapsed().map_or(0, |time| time.as_secs());
+    reload.update(|status| status.id = first_id);
+    let mut snapshot = Snapshot::take();
+    let (dir, shared_reload) = (site.dir.clone(), reload.clone());
+    thread::spawn(move || {
+        faultline_server::answer_each(&listener, move |request| handle(request, &dir, &shared_reload));
+    });
+    println!("Serving http://127.0.0.1:{port}/ once the first build finishes (press Ctrl-C to stop)");
+    rebuild(&mut site, &reload, true);
+    loop {
+        let latest = snapshot.wait_for_change();
+        println!("\nChange detected");
+        rebuild(&mut site, &reload, latest.code_differs_from(&snapshot));
+        snapshot = latest;
+    }
+}
+
+/// Serves a directory on a free port until the process exits. Returns its URL.
+pub fn serve_dir(dir: PathBuf) -> Result<String> {
+    let (listener, address) = faultline_server::listen(0, COMMAND).map_err(Error::msg)?;
+    let read = move |path: &str| fs::read(dir.join(path)).ok();
+    thread::spawn(move || {
+        faultline_server::answer_each(&listener, move |request| faultline_server::answer(request, &read));
+    });
+    Ok(format!("http://{address}/"))
+}
+
+/// Builds the site and notifies open pages.
+fn rebuild(site: &mut DevSite, reload: &LiveReload, code_changed: bool) {
+    let start = Instant::now();
+    let result = site.build(code_changed);
+    match &result {
+        Ok(()) => println!("Built in {}", shell::format_duration(start.elapsed())),
+        Err(error) => eprintln!("\nerror: {error:#}\nServing the last good build and waiting for changes"),
+    }
+    reload.update(|status| {
+        status.id += 1;
+        status.failed = result.is_err();
+    });
+}
+
+fn handle(request: Request, dir: &Path, reload: &LiveReload) {
     let url = request.url().to_string();
     if url == "/__dev/reload.js" {
-        faultline_server::send(request, 200, "text/javascript; charset=utf-8", RELOAD.as_bytes());
-    } else if let Some(seen) = url.strip_prefix("/__dev/wait?seen=") {
-        let state = news.after(seen.parse().ok());
-        let json = format!("{{\"build\":{},\"failed\":{}}}", state.build, state.failed);
+        faultline_server::send(request, 200, "text/javascript; charset=utf-8", RELOAD_SCRIPT.as_bytes());
+    } else if let Some(seen_id) = url.strip_prefix("/__dev/wait?seen=") {
+        let status = reload.wait_for_change(seen_id.parse().ok());
+        let json = format!("{{\"build\":{},\"failed\":{}}}", status.id, status.failed);
         faultline_server::send(request, 200, "application/json", json.as_bytes());
     } else {
-        faultline_server::answer(request, &|path| read(folder, path));
+        faultline_server::answer(request, &|path| read_file(dir, path));
     }
 }
 
-/// A file of the site, or the page that stands at all addresses, with the script that reloads it.
-fn read(folder: &Path, path: &str) -> Option<Vec<u8>> {
-    if let Ok(bytes) = fs::read(folder.join(path)) {
+/// Returns a file of the site or, for a route, the app shell with the live-reload script.
+fn read_file(dir: &Path, path: &str) -> Option<Vec<u8>> {
+    if let Ok(bytes) = fs::read(dir.join(path)) {
         return Some(bytes);
     }
-    // A file that is not there is no page.
-    let is_page = path == LOST || path.strip_suffix("index.html").is_some_and(|address| !address.contains('.'));
-    if !is_page {
-        return dev_build::knobs(path);
+    // A path with a dot is a missing asset, not a route.
+    let is_route = path == LOST || path.strip_suffix("index.html").is_some_and(|route| !route.contains('.'));
+    if !is_route {
+        return dev_build::embed_options(path);
     }
-    // Before the first good build, a page waits for one.
-    let page = fs::read_to_string(folder.join(dev_build::PAGE));
-    let page = page.unwrap_or("<!doctype html><title>Faultline</title><p>Nothing is built yet.</p></body>".to_string());
+    // The placeholder reloads itself after the first successful build.
+    let page = fs::read_to_string(dir.join(dev_build::APP_SHELL));
+    let page =
+        page.unwrap_or("<!doctype html><title>Faultline</title><p>Waiting for the first build.</p></body>".into());
     Some(page.replace("</body>", &format!("{RELOAD_TAG}</body>")).into_bytes())
 }
 
@@ -203,17 +142,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_question_for_news_is_answered_at_once_when_there_are_some() {
-        let news = News::default();
-        news.tell(|state| state.build = 7);
-        assert_eq!(news.after(None).build, 7);
-        assert_eq!(news.after(Some(6)).build, 7);
+    fn a_long_poll_returns_at_once_if_there_is_a_newer_build() {
+        let reload = LiveReload::default();
+        reload.update(|status| status.id = 7);
+        assert_eq!(reload.wait_for_change(None).id, 7);
+        assert_eq!(reload.wait_for_change(Some(6)).id, 7);
     }
 
     #[test]
-    fn every_address_without_a_file_is_a_page_and_no_missing_file_is() {
-        let read = |path: &str| read(Path::new("no-such-folder"), path).is_some();
-        assert!(read("index.html") && read("labs/cap/index.html") && read(LOST));
-        assert!(!read("assets/a.js") && !read("assets/a.js/index.html"));
+    fn routes_fall_back_to_the_app_shell_but_missing_assets_do_not() {
+        let is_served = |path: &str| read_file(Path::new("no-such-dir"), path).is_some();
+        assert!(is_served("index.html") && is_served("labs/cap/index.html") && is_served(LOST));
+        assert!(!is_served("assets/a.js") && !is_served("assets/a.js/index.html"));
     }
 }

@@ -1,174 +1,182 @@
-//! Running other programs: with their output on screen, or quietly with a sign of life and a log.
+//! Runs subprocesses, either with their output on the terminal or with a log file and a periodic progress line.
 //!
-//! A failure is one sentence that names the step, a likely cause where one can be read off the output, and, for a quiet
-//! step, the last lines of that output.
+//! An error names the step that failed. For a logged step it also gives the end of the log and, where the log shows
+//! one, the likely cause.
 
-use anyhow::{Context, Result, anyhow, bail};
+use crate::{background, files};
+use anyhow::{Context, Result, bail, ensure};
 use std::{
-    cell::Cell,
     env,
     ffi::OsStr,
+    fmt::Display,
     fs,
     path::{Path, PathBuf},
     process::{Command, ExitStatus, Stdio},
-    sync::atomic::{AtomicBool, Ordering},
-    thread::{self, JoinHandle},
+    thread,
     time::{Duration, Instant},
 };
 
-/// How often a quiet step shows that it is alive.
-const HEARTBEAT: Duration = Duration::from_secs(15);
+const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(15);
+/// The number of log lines included in an error.
+const LOG_TAIL_LINES: usize = 20;
 
-/// How many lines of a failed quiet step are shown.
-const LAST_LINES: usize = 20;
-
-/// A command that runs in the repository's root.
+/// Creates a command that runs in the repository's root.
 pub fn command(program: impl AsRef<OsStr>) -> Command {
     let mut command = Command::new(program);
     command.current_dir(crate::root());
     command
 }
 
-/// Cargo, the one that runs us.
+/// Creates a command for the cargo that started xtask.
 pub fn cargo() -> Command {
     command(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
 }
 
-/// Cargo with the lowest priority: it gets the time of the processor that other programs leave.
-pub fn patient_cargo() -> Command {
-    let Some(nice) = find("nice") else { return cargo() };
-    let mut patient = command(nice);
-    patient.args(["-n", "19"]).arg(cargo().get_program());
-    patient
+/// Creates a cargo command with the lowest scheduling priority, so that it uses only idle CPU time.
+pub fn low_priority_cargo() -> Command {
+    let Some(nice) = which("nice") else { return cargo() };
+    let mut command = command(nice);
+    command.args(["-n", "19"]).arg(cargo().get_program());
+    command
 }
 
-/// Where cargo puts what it compiles.
-pub fn target() -> PathBuf {
+/// Returns cargo's target directory.
+pub fn target_dir() -> PathBuf {
     env::var_os("CARGO_TARGET_DIR").map_or_else(|| crate::root().join("target"), PathBuf::from)
 }
 
-thread_local! {
-    /// Whether this thread works beside the one that the screen belongs to.
-    static IS_BESIDE: Cell<bool> = const { Cell::new(false) };
-}
-
-/// Whether what runs beside others is no longer wanted.
-static IS_OVER: AtomicBool = AtomicBool::new(false);
-
-/// Does some work on a thread beside this one. What the programs say that it runs goes to `.tools/log/beside.log`.
-pub fn beside<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> JoinHandle<T> {
-    thread::spawn(|| {
-        IS_BESIDE.set(true);
-        work()
-    })
-}
-
-/// Ends the programs that run beside this thread, and waits until their thread is done.
-pub fn stop<T>(beside: JoinHandle<T>) {
-    IS_OVER.store(true, Ordering::Relaxed);
-    // Why it failed then is clear.
-    drop(beside.join());
-    IS_OVER.store(false, Ordering::Relaxed);
-}
-
-/// Runs with the output on screen.
-pub fn run(command: &mut Command, step: &str) -> Result<()> {
-    if IS_BESIDE.get() {
-        return run_quietly(command, step, "beside");
+/// Prints a progress message. In a background task, the message is labelled with the task's name.
+pub fn progress(message: impl Display) {
+    match background::current_task() {
+        Some(task) => println!("({task}) {message}"),
+        None => println!("{message}"),
     }
-    let status = command.status().with_context(|| cannot_start(command, step))?;
+}
+
+/// Runs a command with its output on the terminal or, in a background task, in the task's log.
+///
+/// `step` describes the command in errors: "{step} failed".
+pub fn run(command: &mut Command, step: &str) -> Result<()> {
+    if let Some(task) = background::current_task() {
+        return run_logged(command, step, task);
+    }
+    let status = command.status().with_context(|| spawn_error(command, step))?;
     if status.success() {
         return Ok(());
     }
-    bail!("{step} failed ({}): {}", ending(status), shown(command))
+    bail!("{step} failed ({}): {}", describe_exit(status), command_line(command))
 }
 
-/// Runs with the output in `.tools/log/<log>.log`, and a line every few seconds with the time and the last line of it.
-pub fn run_quietly(command: &mut Command, step: &str, log: &str) -> Result<()> {
-    let folder = crate::root().join(".tools/log");
-    fs::create_dir_all(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
-    let log = folder.join(format!("{log}.log"));
-    let file = fs::File::create(&log).with_context(|| format!("cannot write {}", log.display()))?;
-    let mut child = command
-        .stdin(Stdio::null())
-        .stdout(file.try_clone()?)
-        .stderr(file)
-        .spawn()
-        .with_context(|| cannot_start(command, step))?;
+/// Runs a command with its output in `.tools/log/<log_name>.log`.
+pub fn run_logged(command: &mut Command, step: &str, log_name: &str) -> Result<()> {
+    run_with_log(command, step, log_name, true)
+}
 
-    let start = Instant::now();
-    let mut next = HEARTBEAT;
+/// Like [`run_logged`], but never kills the command. An interrupted package manager could leave the system broken.
+pub fn run_uninterrupted(command: &mut Command, step: &str, log_name: &str) -> Result<()> {
+    run_with_log(command, step, log_name, false)
+}
+
+fn run_with_log(command: &mut Command, step: &str, log_name: &str, may_kill: bool) -> Result<()> {
+    ensure!(!background::is_cancelled(), "{step} was cancelled");
+    let log = log_path(log_name);
+    files::write(&log, "")?;
+    let file = fs::File::create(&log).with_context(|| format!("cannot write {}", log.display()))?;
+    command.stdin(Stdio::null()).stdout(file.try_clone()?).stderr(file);
+    let mut child = command.spawn().with_context(|| spawn_error(command, step))?;
+
+    let mut heartbeat = Heartbeat::new(log_name);
     let status = loop {
         if let Some(status) = child.try_wait()? {
             break status;
         }
-        thread::sleep(Duration::from_millis(100));
-        if IS_OVER.load(Ordering::Relaxed) {
+        thread::sleep(background::POLL_INTERVAL);
+        if may_kill && background::is_cancelled() {
             child.kill()?;
         }
-        if start.elapsed() >= next && !IS_BESIDE.get() {
-            next += HEARTBEAT;
-            println!("    {}  {}", duration(start.elapsed()), last_lines(&read(&log), 1));
-        }
+        heartbeat.print_if_due();
     };
     if status.success() {
         return Ok(());
     }
-    let output = read(&log);
-    let cause = cause(&output).map_or(String::new(), |cause| format!(": {cause}"));
+    let output = read_log(&log);
+    let cause = likely_cause(&output).map_or(String::new(), |cause| format!(": {cause}"));
+    let tail: String = last_lines(&output, LOG_TAIL_LINES).lines().map(|line| format!("    {line}\n")).collect();
     bail!(
-        "{step} failed ({}){cause}\n  command: {}\n  last lines of {}:\n{}",
-        ending(status),
-        shown(command),
+        "{step} failed ({}){cause}\n  command: {}\n  last lines of {}:\n{tail}",
+        describe_exit(status),
+        command_line(command),
         log.display(),
-        indented(&last_lines(&output, LAST_LINES)),
     )
 }
 
-/// Standard output of a command that succeeds, trimmed; `None` if it is not there or fails.
+/// A periodic progress line with the elapsed time and the last line of a log.
+pub struct Heartbeat {
+    log: PathBuf,
+    start: Instant,
+    next: Duration,
+}
+
+impl Heartbeat {
+    pub fn new(log_name: &str) -> Heartbeat {
+        Heartbeat { log: log_path(log_name), start: Instant::now(), next: HEARTBEAT_INTERVAL }
+    }
+
+    /// Prints the line if the interval has passed. Background tasks print nothing.
+    pub fn print_if_due(&mut self) {
+        if self.start.elapsed() >= self.next && background::current_task().is_none() {
+            self.next += HEARTBEAT_INTERVAL;
+            println!("    {}  {}", format_duration(self.start.elapsed()), last_lines(&read_log(&self.log), 1));
+        }
+    }
+}
+
+/// Returns a command's trimmed standard output, or `None` if it cannot be started or fails.
 pub fn output(command: &mut Command) -> Option<String> {
     let output = command.stdin(Stdio::null()).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_string())
 }
 
-/// Where a program stands on the search path.
-pub fn find(program: &str) -> Option<PathBuf> {
-    env::split_paths(&env::var_os("PATH")?).map(|folder| folder.join(program)).find(|path| path.is_file())
+/// Looks up a program on `PATH`.
+pub fn which(program: &str) -> Option<PathBuf> {
+    env::split_paths(&env::var_os("PATH")?).map(|dir| dir.join(program)).find(|path| path.is_file())
 }
 
-/// Whether we are the superuser: the only one who may install system packages, and for whom Chromium needs
-/// `--no-sandbox`.
+/// Returns whether xtask runs as root, which may install system packages and needs `--no-sandbox` for Chromium.
 pub fn is_root() -> bool {
     output(Command::new("id").arg("-u")).as_deref() == Some("0")
 }
 
-/// A length of time for people, such as `1 min 05 s`.
-pub fn duration(time: Duration) -> String {
-    match time.as_secs() {
-        seconds if seconds < 10 => format!("{:.1} s", time.as_secs_f64()),
+/// Formats a duration such as `1 min 05 s`.
+pub fn format_duration(duration: Duration) -> String {
+    match duration.as_secs() {
+        seconds if seconds < 10 => format!("{:.1} s", duration.as_secs_f64()),
         seconds if seconds < 60 => format!("{seconds} s"),
         seconds => format!("{} min {:02} s", seconds / 60, seconds % 60),
     }
 }
 
-fn cannot_start(command: &Command, step: &str) -> anyhow::Error {
-    anyhow!("{step}: cannot start `{}`", command.get_program().to_string_lossy())
+fn spawn_error(command: &Command, step: &str) -> String {
+    format!("{step}: cannot start `{}`", command.get_program().to_string_lossy())
 }
 
-fn ending(status: ExitStatus) -> String {
+fn describe_exit(status: ExitStatus) -> String {
     match status.code() {
         Some(code) => format!("exit code {code}"),
-        None => "stopped by a signal".into(),
+        None => "killed by a signal".into(),
     }
 }
 
-fn shown(command: &Command) -> String {
+fn command_line(command: &Command) -> String {
     let words = std::iter::once(command.get_program()).chain(command.get_args());
-    let words: Vec<_> = words.map(|word| word.to_string_lossy()).collect();
-    words.join(" ")
+    words.map(|word| word.to_string_lossy()).collect::<Vec<_>>().join(" ")
 }
 
-fn read(path: &Path) -> String {
+fn log_path(name: &str) -> PathBuf {
+    crate::root().join(".tools/log").join(format!("{name}.log"))
+}
+
+fn read_log(path: &Path) -> String {
     fs::read(path).map_or(String::new(), |bytes| String::from_utf8_lossy(&bytes).into_owned())
 }
 
@@ -177,12 +185,8 @@ fn last_lines(text: &str, count: usize) -> String {
     lines[lines.len().saturating_sub(count)..].join("\n")
 }
 
-fn indented(text: &str) -> String {
-    text.lines().map(|line| format!("    {line}\n")).collect()
-}
-
-/// The likely cause of a failure, read off its output.
-fn cause(output: &str) -> Option<&'static str> {
+/// Recognises a full disk or a network failure in a command's output.
+fn likely_cause(output: &str) -> Option<&'static str> {
     const DISK: &[&str] = &["No space left on device", "ENOSPC"];
     const NETWORK: &[&str] = &[
         "Could not resolve host",
@@ -199,11 +203,11 @@ fn cause(output: &str) -> Option<&'static str> {
         "ETIMEDOUT",
         "dns error",
     ];
-    let has = |signs: &[&str]| signs.iter().any(|sign| output.contains(sign));
-    if has(DISK) {
-        Some("the disk is full; make room and run the command again")
-    } else if has(NETWORK) {
-        Some("no network, or the package registry cannot be reached; run the command again once it can")
+    let contains_any = |patterns: &[&str]| patterns.iter().any(|pattern| output.contains(pattern));
+    if contains_any(DISK) {
+        Some("the disk is full; free some space and try again")
+    } else if contains_any(NETWORK) {
+        Some("the package registry is unreachable; check the network connection and try again")
     } else {
         None
     }
@@ -214,38 +218,27 @@ mod tests {
     use super::*;
 
     #[test]
-    fn known_causes_are_named() {
-        let check = |output: &str, expect: Option<&str>| match (cause(output), expect) {
-            (Some(found), Some(part)) => assert!(found.contains(part), "{output}: {found}"),
-            (found, expect) => assert_eq!(found, expect, "{output}"),
+    fn recognises_disk_and_network_failures() {
+        let check = |output: &str, expected: Option<&str>| match (likely_cause(output), expected) {
+            (Some(actual), Some(expected)) => assert!(actual.contains(expected), "{output}: {actual}"),
+            (actual, expected) => assert_eq!(actual, expected, "{output}"),
         };
         check("error: No space left on device (os error 28)", Some("disk is full"));
-        check("npm error code ENOTFOUND", Some("no network"));
-        check("[6] Could not resolve host: example.org", Some("no network"));
+        check("npm error code ENOTFOUND", Some("network"));
+        check("[6] Could not resolve host: example.org", Some("network"));
         check("error[E0308]: mismatched types", None);
     }
 
     #[test]
-    fn what_runs_beside_ends_when_it_is_not_wanted_any_more() {
-        let start = Instant::now();
-        let beside = beside(|| run(Command::new("sleep").arg("60"), "sleeping"));
-        stop(beside);
-        assert!(start.elapsed() < Duration::from_secs(30), "{:?}", start.elapsed());
-        let failing = self::beside(|| run(&mut Command::new("false"), "working"));
-        let error = failing.join().expect("no panic").expect_err("it fails").to_string();
-        assert!(error.contains("working failed (exit code 1)"), "{error}");
-    }
-
-    #[test]
-    fn last_lines_skip_blank_ones() {
+    fn last_lines_skips_blank_lines() {
         assert_eq!(last_lines("a\nb\n\nc\n\n", 2), "b\nc");
         assert_eq!(last_lines("", 2), "");
     }
 
     #[test]
-    fn durations_are_for_people() {
-        assert_eq!(duration(Duration::from_millis(1234)), "1.2 s");
-        assert_eq!(duration(Duration::from_secs(42)), "42 s");
-        assert_eq!(duration(Duration::from_secs(65)), "1 min 05 s");
+    fn formats_durations() {
+        assert_eq!(format_duration(Duration::from_millis(1234)), "1.2 s");
+        assert_eq!(format_duration(Duration::from_secs(42)), "42 s");
+        assert_eq!(format_duration(Duration::from_secs(65)), "1 min 05 s");
     }
 }

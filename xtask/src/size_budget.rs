@@ -1,88 +1,102 @@
-//! What the site may weigh. The tests fail above a limit, and say what is largest.
+//! Size budgets for the release: each page's [first load](crate::first_load), the precache and the fonts.
 //!
-//! All sizes are with gzip, as most hosts send files. A first load is what a page needs until it can be used, without
-//! fonts ([`first_load`](crate::first_load)). The build aims lower when it packs the parts ([`chunks`](crate::chunks)).
+//! Budgets are in gzipped bytes, since that is how most hosts serve files. The tests fail above a budget and list the
+//! largest files. The [chunk planner](crate::chunks) aims for lower targets.
 
 use crate::{
-    first_load::{self, Load},
+    files::file_name,
+    first_load::{self, FirstLoad},
     precache,
     sizes::{Size, kilobytes},
 };
-use anyhow::{Result, bail};
-use std::collections::BTreeMap;
+use anyhow::{Context, Result, bail, ensure};
+use std::{collections::BTreeMap, path::Path};
 
-/// What a first load may come to, by how the page's address begins; the first row that fits counts.
-const FIRST_LOADS: [(&str, u64); 7] = [
-    // These two run several protocols side by side.
+/// First-load budgets by route prefix. The first match applies.
+const FIRST_LOAD_BUDGETS: [(&str, u64); 7] = [
+    // These two labs run several protocols side by side.
     ("labs/families/", 357_500),
     ("labs/cap/", 350_000),
-    ("labs/", OF_LAB),
-    ("topics/", OF_LAB),
-    ("cards/", OF_CARDS),
-    ("study/", OF_CARDS),
-    ("tonight/", OF_CARDS),
+    ("labs/", LAB_BUDGET),
+    ("topics/", LAB_BUDGET),
+    ("cards/", CARDS_BUDGET),
+    ("study/", CARDS_BUDGET),
+    ("tonight/", CARDS_BUDGET),
 ];
-/// Of a page that is read, and of a lab until its picture can be played.
-const OF_LAB: u64 = 340_000;
-/// Of a page that asks cards, with the runs that it plays.
-const OF_CARDS: u64 = 401_500;
-/// Of the home page.
-const OF_HOME: u64 = 341_000;
-/// Of any other page.
-const OF_OTHERS: u64 = 357_500;
-/// What a browser keeps for times without a network.
-pub const OFFLINE_COPY: u64 = 1_850_000;
-/// All fonts together, which come beside that.
-pub const FONTS: u64 = 80_000;
-/// How many files are named.
-const NAMED: usize = 5;
+/// The budget of a lesson, and of a lab until its visualisation can be played.
+const LAB_BUDGET: u64 = 340_000;
+/// The budget of a flashcard page, including the simulations that cards play.
+const CARDS_BUDGET: u64 = 401_500;
+const HOME_BUDGET: u64 = 341_000;
+const DEFAULT_BUDGET: u64 = 357_500;
+/// The budget of everything that the service worker precaches, excluding fonts.
+const PRECACHE_BUDGET: u64 = 1_850_000;
+const FONTS_BUDGET: u64 = 80_000;
 
-/// What a page's first load may come to in the end.
-pub fn of_page(load: &Load) -> u64 {
-    let row = FIRST_LOADS.iter().find(|(start, _)| load.address.starts_with(start));
-    row.map_or(if load.address.is_empty() { OF_HOME } else { OF_OTHERS }, |(_, limit)| *limit)
+/// The script that embedding sites load.
+const EMBED_SCRIPT: &str = "embed.js";
+/// Its limit in minified, uncompressed bytes.
+const EMBED_SCRIPT_LIMIT: u64 = 3_000;
+/// The number of largest files to list for a violation.
+const LISTED_FILES: usize = 5;
+
+/// Returns the budget for a page's first load.
+pub fn page_budget(load: &FirstLoad) -> u64 {
+    let row = FIRST_LOAD_BUDGETS.iter().find(|(prefix, _)| load.route.starts_with(prefix));
+    row.map_or(if load.route.is_empty() { HOME_BUDGET } else { DEFAULT_BUDGET }, |(_, budget)| *budget)
 }
 
-/// What a browser keeps of these files.
-pub fn offline_copy(sizes: &BTreeMap<String, Size>) -> u64 {
-    kept(sizes).map(|(_, size)| size.gzip).sum()
+/// Prints the sizes of a site's assets and first loads. Returns the budget violations, if any.
+pub fn report(site: &Path) -> Result<Option<anyhow::Error>> {
+    let sizes = first_load::file_sizes(site)?;
+    let (pages, assets): (Vec<_>, Vec<_>) = sizes.iter().partition(|(path, _)| path.ends_with(".html"));
+    ensure!(!pages.is_empty(), "the site has no pages");
+    let embed_bytes = sizes.get(EMBED_SCRIPT).with_context(|| format!("the site has no {EMBED_SCRIPT}"))?.raw;
+    ensure!(embed_bytes < EMBED_SCRIPT_LIMIT, "{EMBED_SCRIPT} is {embed_bytes} bytes; EMBEDDING.md says under 3 kB");
+
+    let print_row = |name: &str, size: Size| println!("{name:<44}{:>10}{:>10}", size.raw, size.gzip);
+    println!("\n{:<44}{:>10}{:>10}", "file", "bytes", "gzip");
+    for (path, size) in assets {
+        print_row(path, *size);
+    }
+    print_row(&format!("{} pages", pages.len()), pages.iter().map(|(_, size)| **size).sum());
+    let loads = first_load::of_all_pages(site, &sizes)?;
+    for load in &loads {
+        print_row(&format!("first load of {}", load.name()), load.total());
+    }
+    println!("Offline precache: {} gzipped", kilobytes(precached(&sizes).map(|(_, size)| size.gzip).sum()));
+    Ok(check(&loads, &sizes).err())
 }
 
-fn kept(sizes: &BTreeMap<String, Size>) -> impl Iterator<Item = (&String, &Size)> {
-    sizes.iter().filter(|(path, _)| precache::is_fetched_at_once(path) && !first_load::is_font(path))
+fn precached(sizes: &BTreeMap<String, Size>) -> impl Iterator<Item = (&String, &Size)> {
+    sizes.iter().filter(|(path, _)| precache::is_precached(path) && !first_load::is_font(path))
 }
 
-/// Fails with everything that is too large.
-pub fn check(loads: &[Load], sizes: &BTreeMap<String, Size>) -> Result<()> {
-    let mut faults = Vec::new();
+/// Fails with a list of all exceeded budgets.
+fn check(loads: &[FirstLoad], sizes: &BTreeMap<String, Size>) -> Result<()> {
+    let mut violations = Vec::new();
     for load in loads {
-        let (bytes, limit) = (load.total().gzip, of_page(load));
-        if bytes > limit {
-            faults.push(fault(&format!("the first load of {}", load.name()), bytes, limit, load.files.iter()));
-        }
+        violations.extend(violation(&format!("first load of {}", load.name()), page_budget(load), load.files.iter()));
     }
-    let copy = offline_copy(sizes);
-    if copy > OFFLINE_COPY {
-        faults.push(fault("the copy for times without a network", copy, OFFLINE_COPY, kept(sizes)));
-    }
-    let fonts = || sizes.iter().filter(|(path, _)| first_load::is_font(path));
-    let bytes = fonts().map(|(_, size)| size.gzip).sum();
-    if bytes > FONTS {
-        faults.push(fault("all fonts together", bytes, FONTS, fonts()));
-    }
-    if faults.is_empty() {
+    violations.extend(violation("offline precache", PRECACHE_BUDGET, precached(sizes)));
+    violations.extend(violation("fonts", FONTS_BUDGET, sizes.iter().filter(|(path, _)| first_load::is_font(path))));
+    if violations.is_empty() {
         return Ok(());
     }
-    bail!("the site is too large (xtask/src/size_budget.rs):\n  {}", faults.join("\n  "))
+    bail!("size budget exceeded (see xtask/src/size_budget.rs):\n  {}", violations.join("\n  "))
 }
 
-fn fault<'a>(subject: &str, bytes: u64, limit: u64, files: impl Iterator<Item = (&'a String, &'a Size)>) -> String {
-    let mut files: Vec<(u64, &str)> =
-        files.map(|(path, size)| (size.gzip, path.rsplit('/').next().unwrap_or(path))).collect();
-    files.sort_unstable_by(|one, other| other.cmp(one));
-    let largest = files.iter().take(NAMED).map(|(bytes, name)| format!("{name} {}", kilobytes(*bytes)));
+/// Describes the violation if `files` together exceed `budget`.
+fn violation<'a>(subject: &str, budget: u64, files: impl Iterator<Item = (&'a String, &'a Size)>) -> Option<String> {
+    let mut files: Vec<(u64, &str)> = files.map(|(path, size)| (size.gzip, file_name(path))).collect();
+    let total: u64 = files.iter().map(|(bytes, _)| bytes).sum();
+    if total <= budget {
+        return None;
+    }
+    files.sort_unstable_by(|a, b| b.cmp(a));
+    let largest = files.iter().take(LISTED_FILES).map(|(bytes, name)| format!("{name} {}", kilobytes(*bytes)));
     let largest = largest.collect::<Vec<_>>().join(", ");
-    format!("{subject} is {}, the limit is {}; largest: {largest}", kilobytes(bytes), kilobytes(limit))
+    Some(format!("{subject}: {}, budget {}; largest: {largest}", kilobytes(total), kilobytes(budget)))
 }
 
 #[cfg(test)]
@@ -90,31 +104,28 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_page_above_its_limit_is_a_failure_that_names_its_largest_files() {
+    fn a_page_over_budget_fails_and_lists_its_largest_files() {
         let size = |gzip| Size { raw: 9, gzip, brotli: 4 };
-        let load = |address: &str, gzip| {
+        let load = |route: &str, gzip| {
             let files = [("index.html".to_string(), size(1_000)), ("assets/p/shared.bin".to_string(), size(gzip))];
-            Load { address: address.to_string(), files: files.into() }
+            FirstLoad { route: route.to_string(), files: files.into() }
         };
-        let check = |loads: &[Load]| check(loads, &BTreeMap::new());
-        let (of_lab, other) = (OF_LAB - 1_000, OF_OTHERS - 1_000);
-        assert!(check(&[load("labs/raft/", of_lab), load("exam/", other)]).is_ok());
-        let error = check(&[load("labs/raft/", of_lab + 1)]).expect_err("too large").to_string();
-        let [bytes, limit] = [OF_LAB + 1, OF_LAB].map(kilobytes);
-        assert!(error.contains(&format!("the first load of labs/raft is {bytes}, the limit is {limit}")), "{error}");
-        assert!(
-            error.contains(&format!("largest: shared.bin {}, index.html 1.0 kB", kilobytes(of_lab + 1))),
-            "{error}"
-        );
+        let check = |loads: &[FirstLoad]| check(loads, &BTreeMap::new());
+        let (lab, other) = (LAB_BUDGET - 1_000, DEFAULT_BUDGET - 1_000);
+        assert!(check(&[load("labs/raft/", lab), load("exam/", other)]).is_ok());
+        let error = check(&[load("labs/raft/", lab + 1)]).unwrap_err().to_string();
+        let [total, budget] = [LAB_BUDGET + 1, LAB_BUDGET].map(kilobytes);
+        assert!(error.contains(&format!("first load of labs/raft: {total}, budget {budget}")), "{error}");
+        assert!(error.contains(&format!("largest: shared.bin {}, index.html 1.0 kB", kilobytes(lab + 1))), "{error}");
     }
 
     #[test]
-    fn what_is_kept_for_times_without_a_network_has_a_limit_too() {
-        let size = Size { raw: 9, gzip: OFFLINE_COPY + 1, brotli: 4 };
+    fn the_precache_and_the_fonts_have_budgets() {
+        let size = Size { raw: 9, gzip: PRECACHE_BUDGET + 1, brotli: 4 };
         let sizes = |path: &str| BTreeMap::from([(path.to_string(), size)]);
         assert!(check(&[], &sizes("assets/words-1/a.bin")).is_err());
-        assert!(check(&[], &sizes("packages/a.zip")).is_ok(), "nobody keeps it");
-        assert!(check(&[], &sizes("assets/a.woff2")).expect_err("too large").to_string().contains("all fonts"));
-        assert!(check(&[], &sizes("topics/cap/index.html")).is_ok(), "it is kept when it was visited");
+        assert!(check(&[], &sizes("packages/a.zip")).is_ok(), "downloads are never cached");
+        assert!(check(&[], &sizes("assets/a.woff2")).unwrap_err().to_string().contains("fonts: "));
+        assert!(check(&[], &sizes("topics/cap/index.html")).is_ok(), "pages are cached only when visited");
     }
 }

@@ -1,158 +1,140 @@
-//! The last look at a built site: every page keeps the Content-Security-Policy and refers only to what is there.
+//! Verifies a built site: every page obeys the Content Security Policy (CSP) and has no broken links.
 //!
-//! A page from a wrong template would otherwise be noticed by the first visitor: the browser blocks inline scripts and
-//! styles without a word on screen, and a path that works at the root of a host is missing in a sub-folder of another.
+//! Without this check, visitors would be the first to notice a bad template. Browsers block inline scripts and styles
+//! silently, and a URL that works at the root of a host can break in a subdirectory.
 
 use crate::{
+    files,
     html::{self, Tag},
+    references::resolve,
     single_file,
 };
-use anyhow::{Context, Result, bail};
-use std::{fs, path::Path};
+use anyhow::{Result, bail};
+use std::path::Path;
 
-/// The pages that are shown at any address, and so cannot name their files from where they stand.
-const PLACED: [&str; 2] = ["404.html", "shell.html"];
-/// How many faults are shown.
-const SHOWN_MAX: usize = 20;
+/// Pages that are served for any URL, and so cannot use URLs relative to their own location.
+const FALLBACK_PAGES: [&str; 2] = ["404.html", "shell.html"];
+const MAX_REPORTED_ERRORS: usize = 20;
 
-/// Fails with the faults of all pages below `site`.
+/// Checks every page below `site`, except the single-file build, and fails with a list of errors.
 ///
-/// `base_path` is where the pages with absolute paths, [`PLACED`], expect the site. `absent` are folders and files at
-/// the root that this build leaves out, and that pages may link to. The site in one file is no page of it.
-pub fn check(site: &Path, base_path: &str, absent: &[&str]) -> Result<()> {
-    let files = crate::assets::files(site)?;
-    let is_absent = |path: &str| absent.iter().any(|name| path.split('/').next() == Some(name));
-    let exists = |path: &str| files.contains(path) || is_absent(path);
-    let mut faults = Vec::new();
-    for page in files.iter().filter(|path| path.ends_with(".html") && *path != single_file::FILE) {
-        let text = fs::read_to_string(site.join(page)).with_context(|| format!("cannot read {page}"))?;
-        let found = page_faults(page, &text, base_path, &exists);
-        faults.extend(found.into_iter().map(|(line, fault)| format!("{page}:{line}: {fault}")));
+/// `base_path` is the prefix of the absolute URLs in [`FALLBACK_PAGES`]. `omitted` names top-level files and
+/// directories that this build leaves out but that pages may still link to.
+pub fn verify(site: &Path, base_path: &str, omitted: &[&str]) -> Result<()> {
+    let files = files::list(site)?;
+    let is_omitted = |path: &str| omitted.iter().any(|name| path.split('/').next() == Some(name));
+    let exists = |path: &str| files.contains(path) || is_omitted(path);
+    let mut errors = Vec::new();
+    for page in files.iter().filter(|path| path.ends_with(".html") && *path != single_file::FILE_NAME) {
+        let text = files::read_to_string(&site.join(page))?;
+        let new_errors = page_errors(page, &text, base_path, &exists);
+        errors.extend(new_errors.into_iter().map(|(line, error)| format!("{page}:{line}: {error}")));
     }
-    if faults.is_empty() {
+    if errors.is_empty() {
         return Ok(());
     }
-    let more = faults.len().saturating_sub(SHOWN_MAX);
-    faults.truncate(SHOWN_MAX);
-    if more > 0 {
-        faults.push(format!("and {more} more"));
+    let unreported = errors.len().saturating_sub(MAX_REPORTED_ERRORS);
+    errors.truncate(MAX_REPORTED_ERRORS);
+    if unreported > 0 {
+        errors.push(format!("and {unreported} more"));
     }
-    bail!("the site is not fit to publish:\n  {}", faults.join("\n  "))
+    bail!("site verification failed:\n  {}", errors.join("\n  "))
 }
 
-/// The faults of one page with their lines.
-fn page_faults(page: &str, text: &str, base_path: &str, exists: &dyn Fn(&str) -> bool) -> Vec<(usize, String)> {
+/// Returns one page's errors with their line numbers.
+fn page_errors(page: &str, text: &str, base_path: &str, exists: &dyn Fn(&str) -> bool) -> Vec<(usize, String)> {
     let tags = html::tags(text);
-    let policy = |tag: &Tag| tag.get("http-equiv") == Some("Content-Security-Policy");
-    let mut faults = Vec::new();
-    if !tags.iter().any(policy) {
-        faults.push((1, "no Content-Security-Policy: take it over from the template".to_string()));
+    let is_csp = |tag: &Tag| tag.get("http-equiv") == Some("Content-Security-Policy");
+    let mut errors = Vec::new();
+    if !tags.iter().any(is_csp) {
+        errors.push((1, "missing Content-Security-Policy: copy it from the template".to_string()));
     }
     for tag in &tags {
-        let found = inline_faults(tag).into_iter().chain(references(tag).filter_map(|(attribute, url)| {
-            let fault = reference_fault(page, url, tag.name, base_path, exists)?;
-            Some(format!("{attribute}=\"{url}\" {fault}"))
+        let new_errors = csp_violations(tag).into_iter().chain(url_attributes(tag).filter_map(|(attribute, url)| {
+            let error = url_error(page, url, tag.name, base_path, exists)?;
+            Some(format!("{attribute}=\"{url}\" {error}"))
         }));
-        faults.extend(found.map(|fault| (tag.line, fault)));
+        errors.extend(new_errors.map(|error| (tag.line, error)));
     }
-    faults
+    errors
 }
 
-/// What the Content-Security-Policy would block without a word.
-fn inline_faults(tag: &Tag) -> Vec<String> {
-    let mut faults = Vec::new();
+/// Reports the inline scripts and styles that the CSP would block.
+fn csp_violations(tag: &Tag) -> Vec<String> {
+    let mut errors = Vec::new();
     let is_data = matches!(tag.get("type"), Some("application/json" | "application/ld+json"));
     if tag.name == "script" && !is_data && (tag.get("src").is_none() || !tag.body.trim().is_empty()) {
-        faults.push("an inline script is blocked: move it to a file in static/".to_string());
+        errors.push("the CSP blocks this inline script: move it to a file in static/".to_string());
     }
     if tag.name == "style" {
-        faults.push("an inline style sheet is blocked: move it to static/css/".to_string());
+        errors.push("the CSP blocks this inline style sheet: move it to static/css/".to_string());
     }
     for (name, _) in &tag.attributes {
         if *name == "style" {
-            faults.push(format!("a style attribute on <{}> is blocked: use a class", tag.name));
+            errors.push(format!("the CSP blocks the style attribute on <{}>: use a class", tag.name));
         } else if name.starts_with("on") {
-            faults.push(format!("{name} on <{}> is blocked: add the listener in code", tag.name));
+            errors.push(format!("the CSP blocks {name} on <{}>: add the listener in code", tag.name));
         }
     }
-    faults
+    errors
 }
 
-/// The attributes of a tag that hold addresses.
-fn references<'a>(tag: &'a Tag) -> impl Iterator<Item = (&'a str, &'a str)> {
+/// Returns the names and values of a tag's URL attributes.
+fn url_attributes<'a>(tag: &'a Tag) -> impl Iterator<Item = (&'a str, &'a str)> {
     const ATTRIBUTES: &[&str] = &["href", "src", "data-js", "data-wasm", "poster", "xlink:href"];
-    // Told to other sites, and never fetched by the page.
-    let is_told = tag.name == "link" && tag.get("rel") == Some("alternate");
-    let all = tag.attributes.iter().copied();
-    all.filter(move |(name, _)| ATTRIBUTES.contains(name) && !is_told)
+    // An alternate link (oEmbed discovery) is for other sites. The page never fetches it.
+    let is_metadata = tag.name == "link" && tag.get("rel") == Some("alternate");
+    tag.attributes.iter().copied().filter(move |(name, _)| ATTRIBUTES.contains(name) && !is_metadata)
 }
 
-/// What is wrong with an address, if anything.
-fn reference_fault(page: &str, url: &str, tag: &str, base_path: &str, exists: &dyn Fn(&str) -> bool) -> Option<String> {
+/// Describes what is wrong with a URL, if anything.
+fn url_error(page: &str, url: &str, tag: &str, base_path: &str, exists: &dyn Fn(&str) -> bool) -> Option<String> {
     if url.starts_with("//") || url.split(['/', '?', '#']).next().is_some_and(|first| first.contains(':')) {
-        let is_free = matches!(tag, "a") && !url.starts_with("javascript:");
-        return (!is_free && !url.starts_with("data:")).then(|| "lies outside the site: the policy blocks it".into());
+        let is_hyperlink = matches!(tag, "a") && !url.starts_with("javascript:");
+        return (!is_hyperlink && !url.starts_with("data:")).then(|| "is external, so the CSP blocks it".into());
     }
     let path = url.split(['?', '#']).next().unwrap_or(url);
     if path.is_empty() {
-        return None; // within the page
+        return None; // a link within the page
     }
     let resolved = match path.strip_prefix('/') {
-        Some(_) if !PLACED.contains(&page) => {
-            return Some("is absolute: it breaks where the site is in a sub-folder".into());
+        Some(_) if !FALLBACK_PAGES.contains(&page) => {
+            return Some("is absolute, so it breaks when the site is in a subdirectory".into());
         }
         Some(_) => match path.strip_prefix(base_path) {
-            Some(path) => normalised("", path),
+            Some(path) => resolve("", path),
             None => return Some(format!("does not start with the base path {base_path}")),
         },
-        // At any address: it is looked for in the folders above, too.
-        None if PLACED.contains(&page) => Some(path.replace("../", "").replace("./", "")),
-        None => normalised(page, path),
+        // A fallback page does not know its depth, so it tries the same file in each parent directory.
+        None if FALLBACK_PAGES.contains(&page) => Some(path.replace("../", "").replace("./", "")),
+        None => resolve(page, path),
     };
     match resolved {
-        None => Some("leads out of the site".into()),
+        None => Some("leads above the site's root".into()),
         Some(file) if exists(&file) => None,
-        Some(file) if exists(&format!("{file}/index.html")) => Some("needs a slash at the end".into()),
-        Some(file) => Some(format!("is missing: there is no {file}")),
+        Some(file) if exists(&format!("{file}/index.html")) => Some("needs a trailing slash".into()),
+        Some(file) => Some(format!("is broken: the site has no {file}")),
     }
-}
-
-/// A path relative to the file `from`, as a path from the root; a folder stands for its `index.html`. `None` above the
-/// root.
-pub fn normalised(from: &str, path: &str) -> Option<String> {
-    let folder = from.rsplit_once('/').map_or("", |(folder, _)| folder);
-    let mut parts: Vec<&str> = folder.split('/').filter(|part| !part.is_empty()).collect();
-    for part in path.split('/') {
-        match part {
-            "" | "." => {}
-            ".." => drop(parts.pop()?),
-            part => parts.push(part),
-        }
-    }
-    if matches!(path.rsplit('/').next(), Some("" | "." | "..")) {
-        parts.push("index.html");
-    }
-    Some(parts.join("/"))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    const POLICY: &str = "<meta http-equiv=\"Content-Security-Policy\">";
+    const CSP_TAG: &str = "<meta http-equiv=\"Content-Security-Policy\">";
 
-    fn check(page: &str, body: &str, expect: &[&str]) {
+    fn check(page: &str, body: &str, expected: &[&str]) {
         let files = ["index.html", "404.html", "cards/index.html", "cards/mixed/index.html", "assets/app-1.css"];
-        let faults = page_faults(page, &format!("{POLICY}{body}"), "/base/", &|path| files.contains(&path));
-        let faults: Vec<&str> = faults.iter().map(|(_, fault)| fault.as_str()).collect();
-        assert_eq!(faults.len(), expect.len(), "{body}: {faults:?}");
-        for (fault, part) in faults.iter().zip(expect) {
-            assert!(fault.contains(part), "{body}: {fault}");
+        let errors = page_errors(page, &format!("{CSP_TAG}{body}"), "/base/", &|path| files.contains(&path));
+        let errors: Vec<&str> = errors.iter().map(|(_, error)| error.as_str()).collect();
+        assert_eq!(errors.len(), expected.len(), "{body}: {errors:?}");
+        for (error, message) in errors.iter().zip(expected) {
+            assert!(error.contains(message), "{body}: {error}");
         }
     }
 
     #[test]
-    fn inline_code_and_style_are_faults() {
+    fn rejects_inline_scripts_and_styles() {
         check("index.html", "<script>go()</script>", &["inline script"]);
         check("index.html", "<script src=\"assets/app-1.css\">go()</script>", &["inline script"]);
         check("index.html", "<script type=\"application/json\">{}</script>", &[]);
@@ -162,25 +144,25 @@ mod tests {
     }
 
     #[test]
-    fn a_page_without_policy_is_a_fault() {
-        let faults = page_faults("index.html", "\n<p>", "/", &|_| true);
-        assert_eq!(faults.len(), 1);
-        assert!(faults[0].1.contains("Content-Security-Policy"));
+    fn rejects_a_page_without_a_csp() {
+        let errors = page_errors("index.html", "\n<p>", "/", &|_| true);
+        assert_eq!(errors.len(), 1);
+        assert!(errors[0].1.contains("Content-Security-Policy"));
     }
 
     #[test]
-    fn references_must_lead_to_a_file() {
+    fn urls_must_resolve_to_a_file() {
         check("cards/index.html", "<a href=\"../\"><a href=\"mixed/?x=1#y\"><a href=\"#here\"><a href=\"?q=/x\">", &[]);
         check("cards/index.html", "<link href=\"../assets/app-1.css\">", &[]);
         check("cards/index.html", "<link href=\"./assets/app-1.css\">", &["no cards/assets/app-1.css"]);
-        check("cards/index.html", "<a href=\"mixed\">", &["needs a slash"]);
-        check("index.html", "<a href=\"../other/\">", &["leads out of the site"]);
+        check("cards/index.html", "<a href=\"mixed\">", &["needs a trailing slash"]);
+        check("index.html", "<a href=\"../other/\">", &["leads above the site's root"]);
         check("index.html", "<a href=\"/cards/\">", &["is absolute"]);
         check("index.html", "<script data-wasm=\"./a.wasm\" src=\"assets/app-1.css\">", &["no a.wasm"]);
     }
 
     #[test]
-    fn only_the_error_page_is_absolute_and_starts_with_the_base_path() {
+    fn only_fallback_pages_use_absolute_urls_under_the_base_path() {
         check("404.html", "<a href=\"/base/cards/\">", &[]);
         check("404.html", "<a href=\"/cards/\">", &["base path /base/"]);
         check("404.html", "<script src=\"./../../assets/app-1.css\"></script>", &[]);
@@ -188,20 +170,20 @@ mod tests {
     }
 
     #[test]
-    fn what_is_told_to_other_sites_may_be_a_whole_address() {
+    fn alternate_links_may_be_external() {
         check("index.html", "<link rel=\"alternate\" href=\"https://example.org/oembed/cap.json\">", &[]);
         check(
             "index.html",
             "<link rel=\"stylesheet\" href=\"https://example.org/a.css\">",
-            &["href=\"https://example.org/a.css\" lies outside the site: the policy blocks it"],
+            &["href=\"https://example.org/a.css\" is external, so the CSP blocks it"],
         );
     }
 
     #[test]
-    fn other_sites_may_be_linked_but_not_loaded_from() {
+    fn external_urls_may_be_linked_but_not_loaded() {
         check("index.html", "<a href=\"https://example.org/\"><img src=\"data:image/png;base64,\">", &[]);
-        check("index.html", "<script src=\"https://example.org/x.js\">", &["outside the site"]);
-        check("index.html", "<img src=\"//example.org/x.png\">", &["outside the site"]);
-        check("index.html", "<a href=\"javascript:go()\">", &["outside the site"]);
+        check("index.html", "<script src=\"https://example.org/x.js\">", &["is external"]);
+        check("index.html", "<img src=\"//example.org/x.png\">", &["is external"]);
+        check("index.html", "<a href=\"javascript:go()\">", &["is external"]);
     }
 }

@@ -1,21 +1,17 @@
-//! The compiled program: from source to the files in the site's folder `program/`.
+//! Builds the wasm bundle: compiles, splits, binds and optimises the app and its two Web Workers.
 //!
 //! ```text
-//! source ─cargo▶ one wasm file ─bundle▶ main module, pieces, glue ─Binaryen▶ small ones ─pack▶ parts
+//! source ─cargo▶ one module ─split, wasm-bindgen▶ main module, glue, split modules ─Binaryen▶ ─merge▶ chunks
 //! ```
 //!
-//! A release is cut into parts that a page fetches when it needs them (`src/parts.rs` of the app). A development build
-//! stays in one piece, which is made faster, and so does a release that has to do without the splitter. Two small
-//! programs run in threads beside the page: one runs the programs of readers, and one does long jobs. All of it is one
-//! folder: the glue and the parts name each other, so none of them can carry its own hash.
+//! A release is code-split into lazy-loaded chunks. Development and `--unsplit` builds stay in one module. The script
+//! worker runs users' scripts, and the jobs worker runs long computations.
+//!
+//! All output goes into one directory, which is hashed as a whole: the glue and the chunk loader import each other, so
+//! the files cannot carry individual content hashes.
 
-use crate::{
-    assets::files,
-    build::{Kind, copy},
-    bundle_tools, chunks, minify_imports, setup, shell,
-    sizes::{gzip, kilobytes, quick_gzip},
-};
-use anyhow::{Context, Result};
+use crate::{build::Mode, bundle_tools, chunks, files, gzip, minify_imports, setup, shell, sizes::kilobytes};
+use anyhow::Result;
 use std::{
     cmp::Reverse,
     env, fs,
@@ -23,134 +19,135 @@ use std::{
     thread,
 };
 
-/// The folder of the program, in the site's sources and in its assets.
-pub const FOLDER: &str = "program/";
-/// The glue, which starts the program.
+/// The bundle's directory, relative to the site's sources.
+pub const BUNDLE_DIR: &str = "program/";
+/// The JavaScript glue from wasm-bindgen, which instantiates the main module.
 pub const GLUE: &str = "program/faultline.js";
-/// What fetches the parts of a program that is cut.
-pub const PART_LOADER: &str = "program/__wasm_split.js";
-/// The main module.
-pub const MAIN: &str = "program/faultline_bg.wasm";
-/// The main module as the splitter leaves it in that folder, without glue.
-const UNBOUND: &str = "faultline.wasm";
-/// The folder in it of the program that runs what readers write, beside one page alone.
-pub const WORKER: &str = "worker/";
-/// The folder of the program that does long jobs. No page needs it: without it they are done on the page.
-pub const JOBS: &str = "jobs/";
-/// Their packages.
-const WORKER_PACKAGE: &str = "faultline-worker";
-const JOBS_PACKAGE: &str = "faultline-jobs-worker";
-/// The script that answers for both, wherever they run.
-const ANSWERS: &str = "answers.js";
-/// The compressed module of the program for jobs, as its script names it.
+/// The script that fetches and instantiates chunks.
+pub const CHUNK_LOADER: &str = "program/__wasm_split.js";
+pub const MAIN_MODULE: &str = "program/faultline_bg.wasm";
+/// The splitter's main module before wasm-bindgen has processed it.
+const UNBOUND_MODULE: &str = "faultline.wasm";
+
+/// The script worker's directory within the bundle. Only the protocol editor loads it.
+pub const SCRIPT_WORKER_DIR: &str = "worker/";
+/// The jobs worker's directory within the bundle. It is optional: without it, jobs run on the main thread.
+pub const JOBS_WORKER_DIR: &str = "jobs/";
+const SCRIPT_WORKER_PACKAGE: &str = "faultline-worker";
+const JOBS_WORKER_PACKAGE: &str = "faultline-jobs-worker";
+/// The message handler that both workers share.
+const MESSAGE_HANDLER: &str = "answers.js";
+/// The jobs worker's gzipped module, under the name that `jobs.js` fetches.
 const JOBS_MODULE: &str = "jobs.bin";
 
-/// Makes the program's folder in `site` and gives the parts: a line each, of its name and its files.
-pub fn make(site: &Path, kind: Kind) -> Result<String> {
-    let (dev, is_split) = (kind.is_dev(), kind.is_split());
-    println!("compiling the program ({})", if dev { "development" } else { "release" });
-    // All in one go. Each by itself would ask for other features of what they share, and compile the model again.
-    let mut more = vec!["--package", WORKER_PACKAGE, "--package", JOBS_PACKAGE, "--no-default-features"];
-    more.extend(is_split.then_some("--features=faultline/split"));
-    let wasm = compile("faultline", &crate::root(), dev, &more)?;
-    let beside = |package: &str| wasm.with_file_name(format!("{package}.wasm"));
-    println!("making its glue{}", if is_split { " and its parts" } else { "" });
-    let folder = site.join(FOLDER);
-    bundle(&wasm, &folder, is_split)?;
-    make_worker(&beside(WORKER_PACKAGE), &folder.join(WORKER), "worker.js")?;
-    make_jobs(&beside(JOBS_PACKAGE), &folder.join(JOBS), dev)?;
+/// The cargo profile of development builds. The root `Cargo.toml` explains why it is not `dev`.
+const DEV_PROFILE: &str = "wasm-dev";
+
+/// Builds the bundle below `sources`.
+///
+/// Returns the chunk list: one line per chunk, with its name and its files. The list is empty for an unsplit build.
+pub fn build(sources: &Path, mode: Mode) -> Result<String> {
+    let (dev, split) = (mode.is_dev(), mode.is_split());
+    shell::progress(format!("Compiling the wasm bundle ({})", if dev { "development" } else { "release" }));
+    // Separate cargo invocations would resolve different features and compile the model several times.
+    let mut args = vec!["--package", SCRIPT_WORKER_PACKAGE, "--package", JOBS_WORKER_PACKAGE, "--no-default-features"];
+    args.extend(split.then_some("--features=faultline/split"));
+    let app = compile("faultline", &crate::root(), dev, &args)?;
+    let module_of = |package: &str| app.with_file_name(format!("{package}.wasm"));
+
+    shell::progress(if split { "Splitting the bundle and running wasm-bindgen" } else { "Running wasm-bindgen" });
+    let dir = sources.join(BUNDLE_DIR);
+    bind(&app, &dir, split)?;
+    build_worker(&module_of(SCRIPT_WORKER_PACKAGE), &dir.join(SCRIPT_WORKER_DIR), "worker.js")?;
+    build_jobs_worker(&module_of(JOBS_WORKER_PACKAGE), &dir.join(JOBS_WORKER_DIR), dev)?;
     if dev {
         return Ok(String::new());
     }
-    shrink(&folder)?;
-    minify_imports::shorten(&site.join(MAIN), &site.join(GLUE))?;
-    if is_split { chunks::pack(&folder) } else { Ok(String::new()) }
+    optimise(&dir)?;
+    minify_imports::minify_files(&sources.join(MAIN_MODULE), &sources.join(GLUE))?;
+    if split { chunks::merge(&dir) } else { Ok(String::new()) }
 }
 
-/// Makes the folder of a worker's program, with the script that a thread starts.
-fn make_worker(wasm: &Path, folder: &Path, script: &str) -> Result<()> {
-    bundle(wasm, folder, false)?;
-    [script, ANSWERS]
+/// Writes a worker's module, glue and entry script to `dir`.
+fn build_worker(module: &Path, dir: &Path, entry_script: &str) -> Result<()> {
+    bind(module, dir, false)?;
+    [entry_script, MESSAGE_HANDLER]
         .into_iter()
-        .try_for_each(|name| copy(&crate::root().join("xtask/tools").join(name), &folder.join(name)))
+        .try_for_each(|name| files::copy(&crate::root().join("xtask/tools").join(name), &dir.join(name)))
 }
 
-/// Makes the program for jobs. Its module is compressed at once, so it is not shrunk: it is made for speed.
-fn make_jobs(wasm: &Path, folder: &Path, dev: bool) -> Result<()> {
-    make_worker(wasm, folder, "jobs.js")?;
-    let module = folder.join(MAIN.replace(FOLDER, ""));
-    let pack = if dev { quick_gzip } else { gzip };
-    fs::read(&module)
-        .and_then(|bytes| fs::write(folder.join(JOBS_MODULE), pack(&bytes)))
-        .and_then(|()| fs::remove_file(&module))
-        .with_context(|| format!("cannot compress {}", module.display()))
+/// Builds the jobs worker. It is compiled for speed, and gzipping it here keeps [`optimise`] from shrinking it.
+fn build_jobs_worker(module: &Path, dir: &Path, dev: bool) -> Result<()> {
+    build_worker(module, dir, "jobs.js")?;
+    let bound = dir.join(files::file_name(MAIN_MODULE));
+    let compress = if dev { gzip::compress_fast } else { gzip::compress };
+    files::write(&dir.join(JOBS_MODULE), compress(&files::read(&bound)?))?;
+    files::remove(&bound)
 }
 
-/// Compiles the package in `source` to one wasm file; `more` goes to cargo.
-pub fn compile(package: &str, source: &Path, dev: bool, more: &[&str]) -> Result<PathBuf> {
+/// Compiles `package` of the workspace at `workspace` for wasm32. Returns the path of its module.
+pub fn compile(package: &str, workspace: &Path, dev: bool, cargo_args: &[&str]) -> Result<PathBuf> {
+    let profile = if dev { DEV_PROFILE } else { "release" };
     let mut cargo = shell::cargo();
-    cargo.current_dir(source).env("CARGO_TARGET_DIR", shell::target());
-    cargo.args(["build", "--package", package, "--bins", "--target", "wasm32-unknown-unknown"]);
-    if dev {
-        // Debug information would be more than half of the file, and the bundler leaves it out.
-        cargo.env("CARGO_PROFILE_DEV_DEBUG", "false");
-    } else {
-        cargo.arg("--release").env("CARGO_ENCODED_RUSTFLAGS", anonymous_paths());
+    cargo.current_dir(workspace).env("CARGO_TARGET_DIR", shell::target_dir());
+    cargo.args(["build", "--package", package, "--bins", "--target", "wasm32-unknown-unknown", "--profile", profile]);
+    if !dev {
+        cargo.env("CARGO_ENCODED_RUSTFLAGS", reproducible_rustflags());
     }
-    shell::run(cargo.args(more), "compiling the program")?;
-    let profile = if dev { "debug" } else { "release" };
-    Ok(shell::target().join("wasm32-unknown-unknown").join(profile).join(format!("{package}.wasm")))
+    shell::run(cargo.args(cargo_args), "compiling the wasm bundle")?;
+    Ok(shell::target_dir().join("wasm32-unknown-unknown").join(profile).join(format!("{package}.wasm")))
 }
 
-/// Compiler flags that keep this machine's folders out of the panic messages, so that every machine builds equal bytes.
+/// Returns flags that remap local paths in panic messages, so that builds are reproducible across machines.
 ///
-/// In the form of `CARGO_ENCODED_RUSTFLAGS`, which allows for folders with spaces.
-fn anonymous_paths() -> String {
+/// The result is in the format of `CARGO_ENCODED_RUSTFLAGS`, which allows spaces in paths.
+fn reproducible_rustflags() -> String {
     let home = env::var_os("HOME").map(PathBuf::from).unwrap_or_default();
-    let cargo = env::var_os("CARGO_HOME").map_or_else(|| home.join(".cargo"), PathBuf::from);
+    let cargo_home = env::var_os("CARGO_HOME").map_or_else(|| home.join(".cargo"), PathBuf::from);
     let remap = |from: &Path, to: &str| format!("--remap-path-prefix={}={to}", from.display());
-    let given = env::var("RUSTFLAGS").unwrap_or_default();
-    let mut flags: Vec<String> = given.split_whitespace().map(String::from).collect();
-    flags.extend([remap(&cargo, "cargo"), remap(&crate::root(), ".")]);
+    let user_flags = env::var("RUSTFLAGS").unwrap_or_default();
+    let mut flags: Vec<String> = user_flags.split_whitespace().map(String::from).collect();
+    flags.extend([remap(&cargo_home, "cargo"), remap(&crate::root(), ".")]);
     flags.join("\u{1f}")
 }
 
-/// Makes what a browser loads from a wasm file.
-pub fn bundle(wasm: &Path, folder: &Path, is_split: bool) -> Result<()> {
-    setup::ensure_bundler(is_split)?;
-    let bind = |wasm: &Path| {
-        let mut bind = shell::command(bundle_tools::path(bundle_tools::BIND)?);
-        shell::run(bind.arg(wasm).arg(folder).args(is_split.then_some("--split")), "making the program's glue")
+/// Runs wasm-bindgen on `module`, after the splitter if `split` is set, and writes the output to `dir`.
+pub fn bind(module: &Path, dir: &Path, split: bool) -> Result<()> {
+    setup::ensure_bundle_tools(split)?;
+    let bindgen = |module: &Path| {
+        let mut bindgen = shell::command(bundle_tools::path(bundle_tools::BINDGEN)?);
+        shell::run(bindgen.arg(module).arg(dir).args(split.then_some("--split")), "wasm-bindgen")
     };
-    if !is_split {
-        return bind(wasm);
+    if !split {
+        return bindgen(module);
     }
-    shell::run(shell::command(bundle_tools::path(bundle_tools::CUT)?).arg(wasm).arg(folder), "cutting the program")?;
-    let main = folder.join(UNBOUND);
-    bind(&main)?;
-    fs::remove_file(&main).with_context(|| format!("cannot remove {}", main.display()))
+    let mut splitter = shell::command(bundle_tools::path(bundle_tools::SPLITTER)?);
+    shell::run(splitter.arg(module).arg(dir), "splitting the wasm bundle")?;
+    let main_module = dir.join(UNBOUND_MODULE);
+    bindgen(&main_module)?;
+    files::remove(&main_module)
 }
 
-/// Optimises all wasm files in a folder for size, on all cores.
-pub fn shrink(folder: &Path) -> Result<()> {
-    println!("shrinking it");
-    let size = |path: &PathBuf| fs::metadata(path).map_or(0, |data| data.len());
-    let mut all: Vec<PathBuf> =
-        files(folder)?.into_iter().filter(|path| path.ends_with(".wasm")).map(|path| folder.join(path)).collect();
-    all.sort_by_key(|path| Reverse(size(path)));
-    let before: u64 = all.iter().map(size).sum();
-    let n_cores = thread::available_parallelism().map_or(1, usize::from);
+/// Optimises every `.wasm` file below `dir` for size with Binaryen (wasm-opt), using all cores.
+pub fn optimise(dir: &Path) -> Result<()> {
+    shell::progress("Optimising with Binaryen");
+    let size = |path: &PathBuf| fs::metadata(path).map_or(0, |metadata| metadata.len());
+    let mut modules: Vec<PathBuf> =
+        files::list(dir)?.into_iter().filter(|path| path.ends_with(".wasm")).map(|path| dir.join(path)).collect();
+    modules.sort_by_key(|path| Reverse(size(path)));
+    let size_before: u64 = modules.iter().map(size).sum();
+    let cores = thread::available_parallelism().map_or(1, usize::from);
     thread::scope(|scope| {
-        let running: Vec<_> = (0..n_cores)
+        let threads: Vec<_> = (0..cores)
             .map(|core| {
-                // By turns, from large to small: every core has as much to do.
-                let mut node = setup::shrinker();
-                node.args(all.iter().skip(core).step_by(n_cores));
-                scope.spawn(move || shell::run_quietly(&mut node, "shrinking the program", &format!("shrink-{core}")))
+                // Dealing the modules round-robin from largest to smallest balances the load.
+                let mut wasm_opt = setup::wasm_opt();
+                wasm_opt.args(modules.iter().skip(core).step_by(cores));
+                scope.spawn(move || shell::run_logged(&mut wasm_opt, "Binaryen", &format!("wasm-opt-{core}")))
             })
             .collect();
-        running.into_iter().try_for_each(|thread| thread.join().expect("a step fails without a panic"))
+        threads.into_iter().try_for_each(|thread| thread.join().expect("running a command does not panic"))
     })?;
-    println!("  {} → {}", kilobytes(before), kilobytes(all.iter().map(size).sum()));
+    shell::progress(format!("  {} → {}", kilobytes(size_before), kilobytes(modules.iter().map(size).sum())));
     Ok(())
 }

@@ -1,79 +1,76 @@
-//! The list of topics and challenges that the app writes for the packages: a line a thing, its values apart by tabs.
+//! Parses the tab-separated course listing that the prerenderer writes for the LMS packages.
 //!
-//! The lines of a topic follow its `topic` line, and those of a challenge its `challenge` line. What each means stands
-//! in the app's `courses` module.
+//! A `topic` or `challenge` line starts a course, and the lines after it belong to that course. The app's module that
+//! writes the listing documents each kind of line.
 
 use anyhow::{Result, bail, ensure};
 
-/// What a course is about.
+/// The kind of a course.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Subject {
     Topic,
-    /// A program that the student writes.
+    /// A challenge in the protocol editor.
     Challenge,
 }
 
-/// A topic or a challenge as a course.
+/// A topic or challenge, packaged as an LMS course.
 #[derive(Debug, PartialEq)]
 pub struct Course {
     pub subject: Subject,
-    /// The id of the topic or the challenge: small letters, digits and hyphens.
+    /// The topic's or challenge's id: lower-case letters, digits and hyphens.
     pub id: String,
-    /// Shown name.
     pub title: String,
-    /// The question that it answers.
+    /// The question that the course answers.
     pub question: String,
-    /// What the student is led through, in order.
+    /// The pages that the student works through, in order.
     pub steps: Vec<Step>,
-    /// Paths of further pages that its texts link to, from the site's root.
-    pub also: Vec<String>,
-    /// Names of the files of words that its pages fetch.
-    pub words: Vec<String>,
-    /// Its cards, in order. A challenge is its own card.
+    /// The routes of other pages that the lessons link to.
+    pub linked_pages: Vec<String>,
+    /// The file names of the content bundles that its pages fetch.
+    pub content_bundles: Vec<String>,
+    /// The cards, in order. A challenge counts as a single card.
     pub cards: Vec<Card>,
 }
 
-/// A page that the student is led to.
+/// One page of a course.
 #[derive(Debug, PartialEq)]
 pub struct Step {
     /// `read`, `lab`, `cards` or `task`.
     pub kind: String,
-    /// From the site's root, with a slash at the end.
+    /// The route, with a trailing slash.
     pub path: String,
-    /// Shown name.
     pub title: String,
 }
 
-/// A card, by what the shell needs of it.
+/// The player's view of a flashcard.
 #[derive(Debug, PartialEq)]
 pub struct Card {
-    /// Stable name.
     pub id: String,
-    /// Whether the page marks it, rather than whoever answers.
-    pub is_marked: bool,
+    /// Whether the app grades the answer. Otherwise students grade themselves.
+    pub is_auto_graded: bool,
 }
 
 impl Course {
-    /// The page that a system opens, from the root of the package.
-    pub fn launch(&self) -> String {
+    /// Returns the launch page's path within a package.
+    pub fn launch_file(&self) -> String {
         format!("{}.html", self.id)
     }
 
-    /// The paths of all its pages.
+    /// Returns the routes of all the course's pages.
     pub fn pages(&self) -> impl Iterator<Item = &str> {
-        self.steps.iter().map(|step| &step.path).chain(&self.also).map(String::as_str)
+        self.steps.iter().map(|step| &step.path).chain(&self.linked_pages).map(String::as_str)
     }
 }
 
-/// Reads the list.
+/// Parses a listing.
 ///
 /// # Errors
-/// A line that is none of the list's, and a list without topics.
+/// Fails on an invalid line or an empty listing.
 pub fn parse(text: &str) -> Result<Vec<Course>> {
     let mut courses: Vec<Course> = Vec::new();
-    for (at, line) in text.lines().enumerate() {
-        let values: Vec<&str> = line.split('\t').collect();
-        match (values.as_slice(), courses.last_mut()) {
+    for (index, line) in text.lines().enumerate() {
+        let fields: Vec<&str> = line.split('\t').collect();
+        match (fields.as_slice(), courses.last_mut()) {
             (["topic", id, title, question], _) => courses.push(Course::new(Subject::Topic, id, title, question)),
             (["challenge", id, title, question], _) => {
                 courses.push(Course::new(Subject::Challenge, id, title, question));
@@ -82,22 +79,22 @@ pub fn parse(text: &str) -> Result<Vec<Course>> {
                 let [kind, path, title] = [kind, path, title].map(|value| (*value).to_owned());
                 course.steps.push(Step { kind, path, title });
             }
-            (["also", path], Some(course)) => course.also.push((*path).to_owned()),
-            (["words", name], Some(course)) => course.words.push((*name).to_owned()),
-            (["card", id, how], Some(course)) => {
-                course.cards.push(Card { id: (*id).to_owned(), is_marked: *how == "marked" });
+            (["also", path], Some(course)) => course.linked_pages.push((*path).to_owned()),
+            (["words", name], Some(course)) => course.content_bundles.push((*name).to_owned()),
+            (["card", id, grading], Some(course)) => {
+                course.cards.push(Card { id: (*id).to_owned(), is_auto_graded: *grading == "marked" });
             }
-            _ => bail!("the list of courses, line {}: `{line}` is no line of it", at + 1),
+            _ => bail!("course listing, line {}: `{line}` is invalid", index + 1),
         }
     }
-    ensure!(!courses.is_empty(), "the list of courses is empty");
+    ensure!(!courses.is_empty(), "the course listing is empty");
     Ok(courses)
 }
 
 impl Course {
     fn new(subject: Subject, id: &str, title: &str, question: &str) -> Course {
         let [id, title, question] = [id, title, question].map(str::to_owned);
-        let (steps, also, words, cards) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
-        Course { subject, id, title, question, steps, also, words, cards }
+        let (steps, linked_pages, content_bundles, cards) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+        Course { subject, id, title, question, steps, linked_pages, content_bundles, cards }
     }
 }

@@ -1,28 +1,30 @@
-//! The site as packages that a learning management system runs and marks: SCORM 1.2, SCORM 2004 and cmi5.
+//! Builds packages for a learning management system (LMS): SCORM 1.2, SCORM 2004 and cmi5.
 //!
 //! ```text
-//! imsmanifest.xml      what is in it (cmi5.xml in a cmi5 package)
-//! cap.html             what the system opens for a topic: the shell, with what it must know inside
-//! course/…             the shell's scripts and style sheet
-//! site/…               pages of the site with all that they refer to, as they are
+//! imsmanifest.xml      the manifest (cmi5.xml in a cmi5 package)
+//! cap.html             a topic's launch page: the player, with the topic's data inlined
+//! course/…             the player's scripts and style sheet
+//! site/…               unmodified pages of the site, and everything they refer to
 //! ```
 //!
-//! A package of one topic has the pages of that topic and the labs that its texts lead to; the one of the whole course
-//! has those of all topics, a launch page each, so that a system reports on each by itself. The challenges of "Write it
-//! yourself" have packages of the same kind: one each, and one with all of them.
+//! A topic's package contains that topic's pages and the labs they link to. The complete course contains all topics,
+//! each with its own launch page so that the LMS tracks it separately. The protocol editor's challenges are packaged
+//! the same way: individually and all together.
 //!
-//! Equal files give equal packages, byte for byte: names are sorted, times are fixed, and a file is compressed once for
-//! all packages that hold it.
+//! Packages are reproducible: entries are sorted and timestamps are fixed. Each file is compressed only once, however
+//! many packages contain it.
 //!
-//! Left out: the schema files (`.xsd`) that the SCORM tests of conformance want beside the manifest. No system reads
-//! them, and they are not ours to give away.
+//! The `.xsd` schemas that the SCORM conformance tests expect next to the manifest are omitted. No LMS reads them, and
+//! we may not redistribute them.
 
 mod listing;
 mod manifest;
 mod zip;
 
 use crate::{
+    files::{self, file_name},
     first_load::{self, Scope},
+    shell::progress,
     sizes::kilobytes,
 };
 use anyhow::{Context, Result, ensure};
@@ -30,23 +32,22 @@ use listing::{Course, Subject};
 use std::{
     collections::{BTreeMap, BTreeSet},
     fmt::Write as _,
-    fs,
     path::Path,
 };
-use zip::Pool;
+use zip::ZipPool;
 
-/// Where the packages go, from the site's root.
-pub const FOLDER: &str = "packages";
-/// The page on which students write programs.
-const WRITING: &str = "write/";
-/// The page of the shell, a template.
-const PAGE: &str = "course.html";
-/// Where the shell's other files go in a package.
-const SHELL: &str = "course/";
-/// Where the site goes in a package.
-const SITE: &str = "site/";
+/// The output directory, relative to the site's root.
+pub const PACKAGES_DIR: &str = "packages";
+/// The route of the protocol editor.
+const EDITOR_ROUTE: &str = "write/";
+/// The player's HTML template.
+const LAUNCH_TEMPLATE: &str = "course.html";
+/// The directory of the player's other files within a package.
+const PLAYER_DIR: &str = "course/";
+/// The directory of the site within a package.
+const SITE_DIR: &str = "site/";
 
-/// How a system and a package talk.
+/// The protocol between a package and the LMS.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Standard {
     /// SCORM 1.2.
@@ -60,8 +61,8 @@ pub enum Standard {
 impl Standard {
     const ALL: [Standard; 3] = [Standard::Scorm12, Standard::Scorm2004, Standard::Cmi5];
 
-    /// In names of packages and for the shell.
-    fn word(self) -> &'static str {
+    /// Returns the identifier used in package names and by the player.
+    fn id(self) -> &'static str {
         match self {
             Standard::Scorm12 => "scorm12",
             Standard::Scorm2004 => "scorm2004",
@@ -69,14 +70,14 @@ impl Standard {
         }
     }
 
-    /// Whether each topic has a package of its own: of a cmi5 course every part can be assigned alone.
-    fn has_parts(self) -> bool {
+    /// Returns whether each topic needs its own package. In cmi5, each unit of a course can be assigned separately.
+    fn has_per_topic_packages(self) -> bool {
         self != Standard::Cmi5
     }
 
-    /// Where the shell may send to: SCORM goes through an object in a window, xAPI over the network to wherever the
-    /// launch says.
-    fn connections(self) -> &'static str {
+    /// Returns the player's CSP `connect-src`. SCORM talks to a JavaScript object in a parent window, whereas xAPI
+    /// sends requests to an endpoint given at launch.
+    fn connect_src(self) -> &'static str {
         match self {
             Standard::Scorm12 | Standard::Scorm2004 => "'none'",
             Standard::Cmi5 => "https: http:",
@@ -84,152 +85,157 @@ impl Standard {
     }
 }
 
-/// Writes all packages into `site`, which is otherwise complete.
+/// Adds all packages to the finished `site`.
 ///
-/// `shell` is the folder of the shell's files, `listing` the file that the app wrote on its topics, `parts` the list of
-/// the program's parts and their files.
-pub fn write(site: &Path, shell: &Path, listing: &Path, parts: &str) -> Result<()> {
-    println!("packing the courses");
-    let text = fs::read_to_string(listing).with_context(|| format!("cannot read {}", listing.display()))?;
+/// `player` is the directory of the player's files, `listing` is the prerenderer's course listing, and `chunk_list`
+/// names each chunk's files.
+pub fn write(site: &Path, player: &Path, listing: &Path, chunk_list: &str) -> Result<()> {
+    progress("Building the LMS packages");
+    let text = files::read_to_string(listing)?;
     let courses = listing::parse(&text)?;
-    let mut maker = Maker::new(site, shell, parts)?;
-    let folder = site.join(FOLDER);
-    fs::create_dir_all(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
-    let (mut n_packages, mut n_bytes) = (0, 0);
+    let mut packager = Packager::new(site, player, chunk_list)?;
+    let dir = site.join(PACKAGES_DIR);
+    let (mut package_count, mut total_bytes) = (0, 0);
     for standard in Standard::ALL {
-        // The listing has all topics before the challenges.
+        // The listing puts all topics before the challenges.
         let (topics, challenges) = courses.split_at(courses.partition_point(|course| course.subject == Subject::Topic));
-        let wholes = [("", topics), ("-write", challenges)].into_iter().filter(|(_, courses)| !courses.is_empty());
-        let wholes = wholes.map(|(ending, courses)| (format!("faultline-{}{ending}.zip", standard.word()), courses));
-        let parts = courses
+        let complete = [("", topics), ("-write", challenges)].into_iter().filter(|(_, courses)| !courses.is_empty());
+        let complete = complete.map(|(suffix, courses)| (format!("faultline-{}{suffix}.zip", standard.id()), courses));
+        let individual = courses
             .iter()
-            .filter(|_| standard.has_parts())
-            .map(|course| (format!("faultline-{}-{}.zip", standard.word(), course.id), std::slice::from_ref(course)));
-        for (name, courses) in wholes.chain(parts) {
-            let bytes = maker.package(standard, courses).with_context(|| format!("cannot pack {name}"))?;
-            (n_packages, n_bytes) = (n_packages + 1, n_bytes + bytes.len() as u64);
-            fs::write(folder.join(&name), bytes).with_context(|| format!("cannot write {name}"))?;
+            .filter(|_| standard.has_per_topic_packages())
+            .map(|course| (format!("faultline-{}-{}.zip", standard.id(), course.id), std::slice::from_ref(course)));
+        for (name, courses) in complete.chain(individual) {
+            let bytes = packager.package(standard, courses).with_context(|| format!("cannot build {name}"))?;
+            (package_count, total_bytes) = (package_count + 1, total_bytes + bytes.len() as u64);
+            files::write(&dir.join(&name), bytes)?;
         }
     }
-    println!("  {n_packages} packages, {} in all", kilobytes(n_bytes));
+    progress(format!("  {package_count} packages, {} in total", kilobytes(total_bytes)));
     Ok(())
 }
 
-/// What all packages are made from.
-struct Maker<'a> {
+/// The inputs and the compression cache shared by all packages.
+struct Packager<'a> {
     site: &'a Path,
-    /// The program's parts: a line each, of its name and its files.
-    parts: &'a str,
-    /// The shell's page.
-    page: String,
-    /// The shell's other files, by path in a package.
-    shell: Vec<String>,
-    pool: Pool,
+    /// One line per chunk, with its name and its files.
+    chunk_list: &'a str,
+    /// The contents of [`LAUNCH_TEMPLATE`].
+    template: String,
+    /// The paths of the player's other files within a package.
+    player_files: Vec<String>,
+    pool: ZipPool,
 }
 
-impl Maker<'_> {
-    fn new<'a>(site: &'a Path, shell: &Path, parts: &'a str) -> Result<Maker<'a>> {
-        let mut pool = Pool::default();
+impl Packager<'_> {
+    fn new<'a>(site: &'a Path, player: &Path, chunk_list: &'a str) -> Result<Packager<'a>> {
+        let mut pool = ZipPool::default();
         let mut paths = Vec::new();
-        let page = fs::read_to_string(shell.join(PAGE)).with_context(|| format!("cannot read {PAGE}"))?;
-        for name in crate::assets::files(shell)?.into_iter().filter(|name| name != PAGE) {
-            let path = format!("{SHELL}{name}");
-            pool.add(&path, &fs::read(shell.join(&name)).with_context(|| format!("cannot read {name}"))?)?;
+        let template = files::read_to_string(&player.join(LAUNCH_TEMPLATE))?;
+        for name in files::list(player)?.into_iter().filter(|name| name != LAUNCH_TEMPLATE) {
+            let path = format!("{PLAYER_DIR}{name}");
+            pool.add(&path, &files::read(&player.join(&name))?)?;
             paths.push(path);
         }
-        Ok(Maker { site, parts, page, shell: paths, pool })
+        Ok(Packager { site, chunk_list, template, player_files: paths, pool })
     }
 
-    /// The bytes of a package with these topics.
+    /// Builds the zip archive for these courses.
     fn package(&mut self, standard: Standard, courses: &[Course]) -> Result<Vec<u8>> {
-        let mut own: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
-        let mut fresh: Vec<(String, Vec<u8>)> = Vec::new();
+        let mut files_by_course: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+        let mut generated: Vec<(String, Vec<u8>)> = Vec::new();
         for course in courses {
-            own.insert(course.id.clone(), self.site_files(course)?);
-            fresh.push((course.launch(), self.launch_page(standard, course)?.into_bytes()));
+            files_by_course.insert(course.id.clone(), self.site_files(course)?);
+            generated.push((course.launch_file(), self.launch_page(standard, course)?.into_bytes()));
         }
-        let shared: BTreeSet<String> = self.shell.iter().cloned().chain(own.values().flatten().cloned()).collect();
-        let (name, text) = manifest::write(standard, courses, &shared);
-        fresh.insert(0, (name.to_owned(), text.into_bytes()));
-        self.pool.archive(&fresh, &shared)
+        let shared: BTreeSet<String> =
+            self.player_files.iter().cloned().chain(files_by_course.values().flatten().cloned()).collect();
+        let (name, text) = manifest::render(standard, courses, &shared);
+        generated.insert(0, (name.to_owned(), text.into_bytes()));
+        self.pool.archive(&generated, &shared)
     }
 
-    /// The files of the site that a topic needs, by path in a package; they are in the pool then.
+    /// Adds the site files that a course needs to the pool. Returns their paths within a package.
     fn site_files(&mut self, course: &Course) -> Result<BTreeSet<String>> {
         let mut paths = BTreeSet::new();
         for page in course.pages() {
-            paths.extend(first_load::reached(self.site, &format!("{page}index.html"), Scope::Ever)?);
-            paths.extend(self.later(page).map(str::to_owned));
-            if page == WRITING {
-                // What runs the programs is loaded by the page's own program.
-                let beside = |path: &String| path.contains(&format!("/{}", crate::wasm::WORKER));
-                paths.extend(crate::assets::files(self.site)?.into_iter().filter(beside));
+            paths.extend(first_load::reachable_files(self.site, &format!("{page}index.html"), Scope::IncludingLazy)?);
+            paths.extend(self.lazy_chunk_files(page).map(str::to_owned));
+            if page == EDITOR_ROUTE {
+                // The app starts the script worker at run time, so no page refers to it.
+                let is_script_worker = |path: &String| path.contains(&format!("/{}", crate::wasm::SCRIPT_WORKER_DIR));
+                paths.extend(files::list(self.site)?.into_iter().filter(is_script_worker));
             }
         }
-        let words = crate::assets::files(self.site)?.into_iter().filter(|path| {
-            let name = path.rsplit('/').next().unwrap_or(path);
-            first_load::is_words(path) && course.words.iter().any(|word| word == name)
+        let content_bundles = files::list(self.site)?.into_iter().filter(|path| {
+            let name = file_name(path);
+            first_load::is_content(path) && course.content_bundles.iter().any(|bundle| bundle == name)
         });
-        let n_before = paths.iter().filter(|path| !first_load::is_words(path)).count();
-        paths.extend(words);
-        let n_words = paths.len() - n_before;
-        ensure!(n_words >= course.words.len(), "the site has no texts for {}: see `words` in its listing", course.id);
-        let mut packed = BTreeSet::new();
+        let other_count = paths.iter().filter(|path| !first_load::is_content(path)).count();
+        paths.extend(content_bundles);
+        let content_count = paths.len() - other_count;
+        ensure!(
+            content_count >= course.content_bundles.len(),
+            "content bundles are missing for {}: see the `words` lines of its listing",
+            course.id
+        );
+        let mut package_paths = BTreeSet::new();
         for path in paths {
-            let bytes = fs::read(self.site.join(&path)).with_context(|| format!("cannot read {path}"))?;
-            let path = format!("{SITE}{path}");
+            let bytes = files::read(&self.site.join(&path))?;
+            let path = format!("{SITE_DIR}{path}");
             self.pool.add(&path, &bytes)?;
-            packed.insert(path);
+            package_paths.insert(path);
         }
-        Ok(packed)
+        Ok(package_paths)
     }
 
-    /// The parts of the program that a lab's page fetches when they are needed, such as what stands below its picture,
-    /// and those for its runs in lessons. No page refers to them.
-    fn later(&self, page: &str) -> impl Iterator<Item = &str> {
-        let own = page.strip_prefix("labs/").map(|lab| format!("{}_", lab.trim_end_matches('/')));
-        let parts = self.parts.lines().filter(move |line| own.as_ref().is_some_and(|own| line.starts_with(own)));
-        parts.flat_map(|part| part.split_whitespace().skip(1))
+    /// Returns the files of a lab's lazy-loaded chunks, such as its lower panels and lesson figures. No page refers to
+    /// them.
+    fn lazy_chunk_files(&self, page: &str) -> impl Iterator<Item = &str> {
+        let prefix = page.strip_prefix("labs/").map(|lab| format!("{}_", lab.trim_end_matches('/')));
+        let chunks =
+            self.chunk_list.lines().filter(move |line| prefix.as_ref().is_some_and(|prefix| line.starts_with(prefix)));
+        chunks.flat_map(|line| line.split_whitespace().skip(1))
     }
 
-    /// What a system opens for a topic.
+    /// Renders the page that the LMS opens for a course.
     fn launch_page(&self, standard: Standard, course: &Course) -> Result<String> {
         let page = self
-            .page
-            .replace("%CONNECT%", standard.connections())
+            .template
+            .replace("%CONNECT%", standard.connect_src())
             .replace("%TITLE%", &manifest::escape(&course.title))
-            .replace("%DATA%", &data(standard, course));
-        ensure!(!page.contains('%'), "{PAGE} has a place that nothing fills");
+            .replace("%DATA%", &launch_data(standard, course));
+        ensure!(!page.contains('%'), "{LAUNCH_TEMPLATE} has an unfilled placeholder");
         Ok(page)
     }
 }
 
-/// What the shell must know of its topic, as JSON within HTML.
-fn data(standard: Standard, course: &Course) -> String {
+/// Returns the player's data about a course, as JSON that is safe inside a script element.
+fn launch_data(standard: Standard, course: &Course) -> String {
     let list = |items: Vec<String>| format!("[{}]", items.join(","));
     let steps = course.steps.iter().map(|step| {
-        let (kind, path, title) = (json(&step.kind), json(&step.path), json(&step.title));
+        let (kind, path, title) = (json_string(&step.kind), json_string(&step.path), json_string(&step.title));
         format!("{{\"kind\":{kind},\"path\":{path},\"title\":{title}}}")
     });
-    let cards = course.cards.iter().map(|card| format!("[{},{}]", json(&card.id), card.is_marked));
+    let cards = course.cards.iter().map(|card| format!("[{},{}]", json_string(&card.id), card.is_auto_graded));
     let mut text = String::from("{");
     let fields = [
-        ("standard", json(standard.word())),
-        ("id", json(&course.id)),
-        ("title", json(&course.title)),
+        ("standard", json_string(standard.id())),
+        ("id", json_string(&course.id)),
+        ("title", json_string(&course.title)),
         ("steps", list(steps.collect())),
-        ("also", list(course.also.iter().map(|path| json(path)).collect())),
+        ("also", list(course.linked_pages.iter().map(|path| json_string(path)).collect())),
         ("cards", list(cards.collect())),
     ];
-    for (at, (name, value)) in fields.iter().enumerate() {
-        let _ = write!(text, "{}\"{name}\":{value}", if at > 0 { "," } else { "" });
+    for (index, (name, value)) in fields.iter().enumerate() {
+        let _ = write!(text, "{}\"{name}\":{value}", if index > 0 { "," } else { "" });
     }
     text + "}"
 }
 
-/// A string of JSON that can stand inside a script element, where `</` would end it; a per cent sign would look like a
-/// place to fill.
-fn json(text: &str) -> String {
+/// Formats a JSON string literal. It also escapes `<`, which could end the script element, and `%`, which marks the
+/// template's placeholders.
+fn json_string(text: &str) -> String {
     let mut result = String::from("\"");
     for c in text.chars() {
         match c {

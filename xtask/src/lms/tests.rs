@@ -1,12 +1,11 @@
-//! Packages of a small site: whole, alike in every byte, and what their manifests say is so.
+//! Builds the LMS packages of a small site, and checks their contents, manifests and reproducibility.
 
 use super::*;
-use crate::html;
+use crate::{files::TempDir, html};
 use ::zip::ZipArchive;
 use std::{
+    fs,
     io::{Cursor, Read},
-    path::PathBuf,
-    sync::atomic::{AtomicU32, Ordering},
 };
 
 const LISTING: &str = "topic\tcap\tCAP & <consistency>\tWhat must be given up?\n\
@@ -15,38 +14,15 @@ const LISTING: &str = "topic\tcap\tCAP & <consistency>\tWhat must be given up?\n
     topic\ttraffic\tTraffic\tWho answers?\nstep\tread\ttopics/traffic/\tTraffic\nwords\tcards-traffic.bin\n\
     card\tproxy\ttold\n";
 
-const PARTS: &str = "cap assets/cap.bin\ncap_below assets/shared.bin assets/cap_below.bin\n\
+const CHUNK_LIST: &str = "cap assets/cap.bin\ncap_below assets/shared.bin assets/cap_below.bin\n\
                      cap_picture assets/shared.bin assets/cap_picture.bin\ncap_living assets/cap_living.bin\nquorum_below assets/q.bin\n";
 
-/// The shell's own page, so that the test notices a place that nothing fills.
-const PAGE: &str = include_str!("../../../static/course/course.html");
+/// The real template, so that the tests catch an unfilled placeholder.
+const TEMPLATE: &str = include_str!("../../../static/course/course.html");
 
-/// A folder that is gone when it is dropped.
-struct Folder(PathBuf);
-
-impl Folder {
-    fn new(files: &[(&str, &str)]) -> Folder {
-        static N: AtomicU32 = AtomicU32::new(0);
-        let name = format!("faultline-course-{}-{}", std::process::id(), N.fetch_add(1, Ordering::Relaxed));
-        let folder = Folder(std::env::temp_dir().join(name));
-        for (path, text) in files {
-            let path = folder.0.join(path);
-            fs::create_dir_all(path.parent().expect("a folder")).expect("a folder");
-            fs::write(path, text).expect("a file");
-        }
-        folder
-    }
-}
-
-impl Drop for Folder {
-    fn drop(&mut self) {
-        let _ = fs::remove_dir_all(&self.0);
-    }
-}
-
-fn site() -> Folder {
+fn site() -> TempDir {
     let page = |style: &str| {
-        format!("<link href=\"../../assets/{style}\"><a href=\"../../labs/quorum/\">a page that stays behind</a>")
+        format!("<link href=\"../../assets/{style}\"><a href=\"../../labs/quorum/\">an unpackaged page</a>")
     };
     let files = [
         ("index.html", "<p>".to_owned()),
@@ -69,41 +45,45 @@ fn site() -> Folder {
         ("assets/words-1/cards-cap.bin", "words".repeat(100)),
         ("assets/words-1/cards-traffic.bin", "other words".to_owned()),
     ];
-    let files: Vec<(&str, &str)> = files.iter().map(|(path, text)| (*path, text.as_str())).collect();
-    Folder::new(&files)
+    TempDir::new(&files)
 }
 
-fn shell() -> Folder {
-    Folder::new(&[("course.html", PAGE), ("course.js", "import \"./lms.js\";"), ("lms.js", ""), ("course.css", "p{}")])
+fn player() -> TempDir {
+    TempDir::new(&[
+        ("course.html", TEMPLATE),
+        ("course.js", "import \"./lms.js\";"),
+        ("lms.js", ""),
+        ("course.css", "p{}"),
+    ])
 }
 
-/// All packages of the small site, by name.
+/// Returns the small site's packages by file name.
 fn packages() -> BTreeMap<String, Vec<u8>> {
-    let (site, shell, listing) = (site(), shell(), Folder::new(&[("courses.txt", LISTING)]));
-    write(&site.0, &shell.0, &listing.0.join("courses.txt"), PARTS).expect("the site can be packed");
-    let folder = site.0.join(FOLDER);
-    let names = crate::assets::files(&folder).expect("the packages can be listed");
-    names.into_iter().map(|name| (name.clone(), fs::read(folder.join(name)).expect("a package"))).collect()
+    let (site, player, listing) = (site(), player(), TempDir::new(&[("courses.txt", LISTING)]));
+    write(&site.0, &player.0, &listing.0.join("courses.txt"), CHUNK_LIST).expect("the site can be packed");
+    let dir = site.0.join(PACKAGES_DIR);
+    let names = files::list(&dir).expect("the packages can be listed");
+    names.into_iter().map(|name| (name.clone(), fs::read(dir.join(name)).expect("a package"))).collect()
 }
 
-/// What is in a package: texts by path.
+/// Returns a package's file contents by path.
 fn entries(package: &[u8]) -> BTreeMap<String, String> {
     let mut archive = ZipArchive::new(Cursor::new(package)).expect("an archive");
     let mut entries = BTreeMap::new();
-    for at in 0..archive.len() {
-        let mut entry = archive.by_index(at).expect("an entry");
+    for index in 0..archive.len() {
+        let mut entry = archive.by_index(index).expect("an entry");
         let mut text = String::new();
         entry.read_to_string(&mut text).expect("an entry that can be read");
         let name = entry.name().expect("a name").into_owned();
-        assert!(entries.insert(name.clone(), text).is_none(), "{name} is there once");
+        assert!(entries.insert(name.clone(), text).is_none(), "duplicate entry {name}");
     }
     entries
 }
 
 #[test]
-fn each_topic_has_a_package_of_each_scorm_and_the_whole_has_one_of_every_standard() {
+fn builds_scorm_packages_per_topic_and_a_complete_package_per_standard() {
     let names: Vec<String> = packages().into_keys().collect();
-    let expect = [
+    let expected = [
         "faultline-cmi5.zip",
         "faultline-scorm12-cap.zip",
         "faultline-scorm12-traffic.zip",
@@ -112,14 +92,14 @@ fn each_topic_has_a_package_of_each_scorm_and_the_whole_has_one_of_every_standar
         "faultline-scorm2004-traffic.zip",
         "faultline-scorm2004.zip",
     ];
-    assert_eq!(names, expect);
+    assert_eq!(names, expected);
 }
 
 #[test]
-fn a_package_holds_what_its_topic_needs_and_nothing_else() {
+fn a_package_contains_exactly_the_files_of_its_topic() {
     let packages = packages();
     let paths: Vec<String> = entries(&packages["faultline-scorm12-cap.zip"]).into_keys().collect();
-    let expect = [
+    let expected = [
         "cap.html",
         "course/course.css",
         "course/course.js",
@@ -140,75 +120,74 @@ fn a_package_holds_what_its_topic_needs_and_nothing_else() {
         "site/labs/cap/index.html",
         "site/topics/cap/index.html",
     ];
-    assert_eq!(paths, expect);
-    let whole = entries(&packages["faultline-scorm12.zip"]);
-    assert!(whole.contains_key("cap.html") && whole.contains_key("traffic.html"));
-    assert!(!whole.contains_key("site/labs/quorum/index.html"), "no text of a topic leads there");
+    assert_eq!(paths, expected);
+    let complete = entries(&packages["faultline-scorm12.zip"]);
+    assert!(complete.contains_key("cap.html") && complete.contains_key("traffic.html"));
+    assert!(!complete.contains_key("site/labs/quorum/index.html"), "no topic links to it");
 }
 
 #[test]
-fn equal_files_give_equal_packages() {
+fn packages_are_reproducible() {
     assert!(packages() == packages());
 }
 
-/// What a manifest lists, by the files' paths.
-fn listed(manifest: &roxmltree::Document) -> BTreeSet<String> {
-    let of = |name: &'static str| manifest.descendants().filter(move |node| node.tag_name().name() == name);
-    let files = of("file").filter_map(|node| node.attribute("href")).map(str::to_owned);
-    files.chain(of("url").filter_map(|node| node.text()).map(str::to_owned)).collect()
+/// Returns the paths that a manifest lists.
+fn listed_files(manifest: &roxmltree::Document) -> BTreeSet<String> {
+    let elements = |name: &'static str| manifest.descendants().filter(move |node| node.tag_name().name() == name);
+    let files = elements("file").filter_map(|node| node.attribute("href")).map(str::to_owned);
+    files.chain(elements("url").filter_map(|node| node.text()).map(str::to_owned)).collect()
 }
 
 #[test]
-fn a_manifest_is_well_formed_and_lists_every_file_and_no_other() {
+fn manifests_are_well_formed_and_list_exactly_the_packaged_files() {
     for (name, bytes) in packages() {
         let entries = entries(&bytes);
         let file = if name.contains("cmi5") { "cmi5.xml" } else { "imsmanifest.xml" };
         let manifest = roxmltree::Document::parse(&entries[file]).unwrap_or_else(|error| panic!("{name}: {error}"));
-        let mut expect: BTreeSet<String> = entries.keys().filter(|path| *path != file).cloned().collect();
+        let mut expected: BTreeSet<String> = entries.keys().filter(|path| *path != file).cloned().collect();
         if name.contains("cmi5") {
-            expect.retain(|path| !path.contains('/')); // it names what is launched, and no files
+            expected.retain(|path| !path.contains('/')); // cmi5 lists only the launch pages
         }
-        assert_eq!(listed(&manifest), expect, "{name}");
+        assert_eq!(listed_files(&manifest), expected, "{name}");
     }
 }
 
 #[test]
-fn what_a_manifest_refers_to_is_declared_in_it() {
+fn manifests_declare_every_identifier_they_use() {
     for (name, bytes) in packages().into_iter().filter(|(name, _)| !name.contains("cmi5")) {
         let text = entries(&bytes).remove("imsmanifest.xml").expect("a manifest");
         let manifest = roxmltree::Document::parse(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
-        let all = |attribute: &str| -> Vec<String> {
+        let values_of = |attribute: &str| -> Vec<String> {
             manifest.descendants().filter_map(|node| node.attribute(attribute)).map(str::to_owned).collect()
         };
-        let declared = all("identifier");
-        assert_eq!(declared.iter().collect::<BTreeSet<_>>().len(), declared.len(), "{name}: declared once");
-        let used = [all("identifierref"), all("default")].concat();
+        let declared = values_of("identifier");
+        assert_eq!(declared.iter().collect::<BTreeSet<_>>().len(), declared.len(), "{name}: duplicate identifier");
+        let used = [values_of("identifierref"), values_of("default")].concat();
         assert!(used.len() >= 3 && used.iter().all(|id| declared.contains(id)), "{name}: {used:?}");
-        let title =
-            manifest.descendants().find(|node| node.has_tag_name_of("item")).and_then(|item| item.first_title());
+        let title = manifest.descendants().find(|node| node.has_local_name("item")).and_then(|item| item.first_title());
         assert_eq!(title.as_deref().map(|title| title.starts_with("CAP & <") || title == "Traffic"), Some(true));
     }
 }
 
-/// Questions about nodes whatever their namespace.
-trait Node {
-    fn has_tag_name_of(&self, name: &str) -> bool;
+/// XML node queries that ignore namespaces.
+trait NodeExt {
+    fn has_local_name(&self, name: &str) -> bool;
     fn first_title(&self) -> Option<String>;
 }
 
-impl Node for roxmltree::Node<'_, '_> {
-    fn has_tag_name_of(&self, name: &str) -> bool {
+impl NodeExt for roxmltree::Node<'_, '_> {
+    fn has_local_name(&self, name: &str) -> bool {
         self.tag_name().name() == name
     }
 
     fn first_title(&self) -> Option<String> {
-        let title = self.children().find(|node| node.has_tag_name_of("title"))?;
+        let title = self.children().find(|node| node.has_local_name("title"))?;
         title.text().map(str::to_owned)
     }
 }
 
 #[test]
-fn a_launch_page_keeps_the_policy_and_refers_to_what_is_in_the_package() {
+fn launch_pages_obey_the_csp_and_load_only_packaged_files() {
     for (name, bytes) in packages() {
         let entries = entries(&bytes);
         for (path, page) in entries.iter().filter(|(path, _)| path.ends_with(".html") && !path.contains('/')) {
@@ -228,22 +207,22 @@ fn a_launch_page_keeps_the_policy_and_refers_to_what_is_in_the_package() {
 }
 
 #[test]
-fn the_data_of_the_shell_cannot_end_its_element() {
+fn launch_data_cannot_close_its_script_element() {
     let courses = listing::parse(LISTING).expect("a list");
-    let text = data(Standard::Scorm12, &courses[0]);
+    let text = launch_data(Standard::Scorm12, &courses[0]);
     assert!(!text.contains('<') && !text.contains('%'), "{text}");
     let start =
         r#"{"standard":"scorm12","id":"cap","title":"CAP \u0026 \u003cconsistency\u003e","steps":[{"kind":"read","#;
     assert!(text.starts_with(start), "{text}");
     assert!(text.ends_with(r#""also":["glossary/"],"cards":[["what-is-c",true],["what-is-a",false]]}"#), "{text}");
-    assert_eq!(json("a\"\\\n</script>\u{2028}ä"), r#""a\"\\\u000a\u003c/script\u003e\u2028ä""#);
+    assert_eq!(json_string("a\"\\\n</script>\u{2028}ä"), r#""a\"\\\u000a\u003c/script\u003e\u2028ä""#);
 }
 
 #[test]
-fn a_list_that_is_none_is_refused_with_its_line() {
-    let check = |text: &str, expect: &str| {
-        let error = listing::parse(text).expect_err(expect).to_string();
-        assert!(error.contains(expect), "{error}");
+fn an_invalid_listing_is_rejected_with_its_line_number() {
+    let check = |text: &str, expected: &str| {
+        let error = listing::parse(text).expect_err(expected).to_string();
+        assert!(error.contains(expected), "{error}");
     };
     check("", "is empty");
     check("card\tx\ttold\n", "line 1");
@@ -251,10 +230,11 @@ fn a_list_that_is_none_is_refused_with_its_line() {
 }
 
 #[test]
-fn a_topic_whose_texts_are_missing_is_not_packed() {
-    let (site, shell) = (site(), shell());
-    fs::remove_file(site.0.join("assets/words-1/cards-cap.bin")).expect("the file goes");
-    let listing = Folder::new(&[("courses.txt", LISTING)]);
-    let error = write(&site.0, &shell.0, &listing.0.join("courses.txt"), PARTS).expect_err("a topic without texts");
-    assert!(format!("{error:#}").contains("the site has no texts for cap"), "{error:#}");
+fn a_missing_content_bundle_is_an_error() {
+    let (site, player) = (site(), player());
+    fs::remove_file(site.0.join("assets/words-1/cards-cap.bin")).unwrap();
+    let listing = TempDir::new(&[("courses.txt", LISTING)]);
+    let error =
+        write(&site.0, &player.0, &listing.0.join("courses.txt"), CHUNK_LIST).expect_err("a content bundle is missing");
+    assert!(format!("{error:#}").contains("content bundles are missing for cap"), "{error:#}");
 }

@@ -1,6 +1,6 @@
-//! Archives whose bytes depend on nothing but what is in them, and that share the work of compressing.
+//! Writes reproducible zip archives that share their compression work.
 //!
-//! A file is compressed when it is first seen; every archive gets a copy of the compressed bytes.
+//! Each file is compressed once, and every archive gets a raw copy of the compressed bytes.
 
 use anyhow::{Context, Result};
 use std::{
@@ -9,40 +9,40 @@ use std::{
 };
 use zip::{CompressionMethod, DateTime, ZipArchive, ZipWriter, write::SimpleFileOptions};
 
-/// Compressed files by path, each an archive of its own with one entry.
+/// A cache of compressed files by path, each stored as an archive with one entry.
 #[derive(Default)]
-pub struct Pool {
+pub struct ZipPool {
     files: BTreeMap<String, Vec<u8>>,
 }
 
-impl Pool {
-    /// Takes in a file, unless one of that path is there.
+impl ZipPool {
+    /// Compresses and stores a file, unless its path is already in the pool.
     pub fn add(&mut self, path: &str, bytes: &[u8]) -> Result<()> {
         if !self.files.contains_key(path) {
             let mut writer = ZipWriter::new(Cursor::new(Vec::new()));
-            put(&mut writer, path, bytes)?;
+            write_entry(&mut writer, path, bytes)?;
             self.files.insert(path.to_owned(), writer.finish()?.into_inner());
         }
         Ok(())
     }
 
-    /// An archive of new files, in their order, and of some from the pool, sorted.
-    pub fn archive(&self, fresh: &[(String, Vec<u8>)], pooled: &BTreeSet<String>) -> Result<Vec<u8>> {
+    /// Builds an archive of the `generated` files in the given order, followed by the `pooled` files sorted by path.
+    pub fn archive(&self, generated: &[(String, Vec<u8>)], pooled: &BTreeSet<String>) -> Result<Vec<u8>> {
         let mut writer = ZipWriter::new(Cursor::new(Vec::new()));
-        for (path, bytes) in fresh {
-            put(&mut writer, path, bytes)?;
+        for (path, bytes) in generated {
+            write_entry(&mut writer, path, bytes)?;
         }
         for path in pooled {
             let bytes = self.files.get(path).with_context(|| format!("{path} is not in the pool"))?;
-            let mut one = ZipArchive::new(Cursor::new(bytes))?;
-            writer.raw_copy_file(one.by_index_raw(0)?)?;
+            let mut single_entry = ZipArchive::new(Cursor::new(bytes))?;
+            writer.raw_copy_file(single_entry.by_index_raw(0)?)?;
         }
         Ok(writer.finish()?.into_inner())
     }
 }
 
-fn put(writer: &mut ZipWriter<Cursor<Vec<u8>>>, path: &str, bytes: &[u8]) -> Result<()> {
-    // The earliest time that the format knows, and the rights of a plain file.
+fn write_entry(writer: &mut ZipWriter<Cursor<Vec<u8>>>, path: &str, bytes: &[u8]) -> Result<()> {
+    // A fixed timestamp (the format's epoch) and fixed permissions keep the archive reproducible.
     let options = SimpleFileOptions::default()
         .compression_method(CompressionMethod::Deflated)
         .compression_level(Some(9))

@@ -1,0 +1,106 @@
+//! Merges the splitter's output into a small number of chunk files, and generates the script that lazy-loads them.
+//!
+//! A *chunk* is a unit of code splitting that the app loads by name. The splitter emits one *module* for each set of
+//! chunks that share code, so a hundred chunks become two thousand modules, most of them tiny, and a page would make
+//! hundreds of requests. [`plan`] groups the modules into a few files, and `xtask/bundle` merges each group.
+//!
+//! The splitter's own loader fetches every module separately, so `xtask/tools/parts.js` replaces it.
+
+mod plan;
+
+use crate::{
+    bundle_tools,
+    files::{self, file_name},
+    gzip, precache, shell,
+    wasm::{CHUNK_LOADER, MAIN_MODULE},
+};
+use anyhow::{Result, ensure};
+use std::{collections::BTreeMap, fmt::Write as _, path::Path};
+
+/// The splitter's output: one line per chunk, with its name and its modules.
+const MODULE_LIST: &str = "parts.txt";
+/// The merger's input: one line per output file, with its name and its modules.
+const MERGE_LIST: &str = "merge.txt";
+const LOADER_TEMPLATE: &str = "xtask/tools/parts.js";
+/// Code in the splitter's loader whose behaviour [`LOADER_TEMPLATE`] reproduces. If it changes, the template must too.
+const EXPECTED_LOADER_CODE: [&str; 3] = [
+    "return async (callbackIndex, callbackData) =>",
+    "sharedImports.__wasm_split.__indirect_function_table.get(callbackIndex)(callbackData, success)",
+    "initSync(undefined, undefined)",
+];
+
+/// Merges and gzips the modules in the bundle directory `dir`, and replaces the loader.
+///
+/// Returns the chunk list: one line per chunk, with its name and its files.
+///
+/// # Errors
+/// Fails if the splitter's loader no longer contains [`EXPECTED_LOADER_CODE`].
+pub fn merge(dir: &Path) -> Result<String> {
+    let loader = dir.join(file_name(CHUNK_LOADER));
+    let original_loader = files::read_to_string(&loader)?;
+    for code in EXPECTED_LOADER_CODE {
+        ensure!(original_loader.contains(code), "the splitter's loader lacks `{code}`: update {LOADER_TEMPLATE}");
+    }
+    let module_list = files::read_to_string(&dir.join(MODULE_LIST))?;
+    let read_module = |module: &str| files::read(&dir.join(module));
+    let main_size = gzip::estimate_size(&read_module(file_name(MAIN_MODULE))?);
+    let (names, groups) = plan::plan(&module_list, read_module, main_size)?;
+
+    let mut files_by_chunk: BTreeMap<&str, Vec<String>> = names.iter().map(|name| (*name, Vec::new())).collect();
+    let mut merge_list = String::new();
+    for (index, group) in groups.iter().enumerate() {
+        let users = || names.iter().enumerate().filter(|(bit, _)| group.chunks & 1 << bit != 0).map(|(_, name)| *name);
+        // A file is named after a chunk if only that chunk and its dependants use it.
+        let owner = (0..names.len()).find(|bit| plan::with_dependants(1 << bit, &names) == group.chunks);
+        let prefix = if users().all(precache::is_deferred_chunk) { precache::DEFERRED_PREFIX } else { "shared_" };
+        let file = owner.map_or_else(|| format!("{prefix}{index}.bin"), |bit| format!("{}.bin", names[bit]));
+        writeln!(merge_list, "{file} {}", group.modules.join(" "))?;
+        for name in users() {
+            files_by_chunk.entry(name).or_default().push(file.clone());
+        }
+    }
+    files::write(&dir.join(MERGE_LIST), &merge_list)?;
+    let mut merger = shell::command(bundle_tools::path(bundle_tools::SPLITTER)?);
+    shell::run(merger.arg("--merge").arg(dir), "merging the wasm modules")?;
+    for file in merge_list.lines().filter_map(|line| line.split_whitespace().next()) {
+        gzip::compress_in_place(&dir.join(file))?;
+    }
+    files::remove(&dir.join(MODULE_LIST))?;
+    let template = files::read_to_string(&crate::root().join(LOADER_TEMPLATE))?;
+    files::write(&loader, loader_script(&template, &files_by_chunk)?)?;
+    Ok(files_by_chunk.iter().map(|(name, files)| format!("{name} {}\n", files.join(" "))).collect())
+}
+
+/// Fills in the loader template. Chunks refer to files by index, because most files are shared and every page loads
+/// this script.
+fn loader_script(template: &str, files_by_chunk: &BTreeMap<&str, Vec<String>>) -> Result<String> {
+    const PLACEHOLDER: &str = "const FILES = [];";
+    ensure!(template.contains(PLACEHOLDER), "{LOADER_TEMPLATE} does not contain `{PLACEHOLDER}`");
+    let mut all_files: Vec<&String> = Vec::new();
+    let mut exports = String::new();
+    for (name, files) in files_by_chunk {
+        let intern = |file| {
+            all_files.iter().position(|known| *known == file).unwrap_or_else(|| {
+                all_files.push(file);
+                all_files.len() - 1
+            })
+        };
+        let indices: Vec<usize> = files.iter().map(intern).collect();
+        writeln!(exports, "export const __wasm_split_load_{name} = part({indices:?});")?;
+    }
+    Ok(template.replace(PLACEHOLDER, &format!("const FILES = {all_files:?};")) + &exports)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_loader_exports_each_chunk_under_the_name_that_the_app_imports() {
+        let template = files::read_to_string(&crate::root().join(LOADER_TEMPLATE)).unwrap();
+        let chunk = |name: &'static str| (name, vec!["shared_0.bin".to_string(), format!("{name}.bin")]);
+        let script = loader_script(&template, &BTreeMap::from([chunk("cap"), chunk("raft")])).unwrap();
+        assert!(script.contains(r#"const FILES = ["shared_0.bin", "cap.bin", "raft.bin"];"#), "{script}");
+        assert!(script.ends_with("export const __wasm_split_load_raft = part([0, 2]);\n"), "{script}");
+    }
+}

@@ -1,0 +1,215 @@
+//! The runner behind `cargo xtask test`: selects steps, runs them in order and prints a summary.
+//!
+//! There are two tiers. `quick`, the default, is meant for every change. `full` adds the `extended` steps, most of
+//! which need the release build. [`steps`] lists every step and its groups. The first failure ends the run.
+//!
+//! Steps run one at a time, but background tasks fill the CPU time that they leave idle: the sites are built during
+//! the lints and native tests ([`site_build`]), and `cargo install` compiles during the end-to-end tests, which often
+//! wait for an animation.
+
+pub mod playwright;
+mod site_build;
+mod steps;
+mod wasm_tests;
+
+use crate::{
+    background::{self, Task},
+    install_test::Installation,
+    setup, shell,
+};
+use anyhow::Result;
+use site_build::SiteBuilds;
+use std::time::{Duration, Instant};
+use steps::{STEPS, Step};
+
+/// A set of steps that can be named on the command line.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Group {
+    /// The default tier.
+    Quick,
+    /// The steps that [`Group::Full`] adds to the quick tier.
+    Extended,
+    /// [`Group::Quick`] and [`Group::Extended`].
+    Full,
+    /// Formatting, clippy for both targets, and the JavaScript lint.
+    Lint,
+    /// The JavaScript lint and unit tests.
+    Js,
+    /// `cargo test --workspace`.
+    Native,
+    /// Browser smoke tests on a development build.
+    Smoke,
+    /// Rustdoc, with warnings denied.
+    Docs,
+    /// The release build, its size budgets and the end-to-end tests.
+    E2e,
+    /// `cargo install` from a git URL.
+    Install,
+    /// The wasm-bindgen tests. They belong to neither tier and run nightly.
+    Browser,
+    /// `cargo install` from a source archive. It belongs to neither tier and runs before a release.
+    Archive,
+}
+
+const GROUP_NAMES: [(&str, Group); 12] = [
+    ("quick", Group::Quick),
+    ("extended", Group::Extended),
+    ("full", Group::Full),
+    ("lint", Group::Lint),
+    ("js", Group::Js),
+    ("native", Group::Native),
+    ("smoke", Group::Smoke),
+    ("docs", Group::Docs),
+    ("e2e", Group::E2e),
+    ("install", Group::Install),
+    ("browser", Group::Browser),
+    ("archive", Group::Archive),
+];
+
+impl Group {
+    pub fn parse(name: &str) -> Option<Group> {
+        GROUP_NAMES.iter().find(|(known, _)| *known == name).map(|(_, group)| *group)
+    }
+}
+
+/// The options of `cargo xtask test`.
+#[derive(Debug, Default, PartialEq)]
+pub struct Options {
+    /// The groups to run. An empty list means [`Group::Quick`].
+    pub groups: Vec<Group>,
+    /// Whether to test the sites from an earlier build.
+    pub no_build: bool,
+    /// Extra arguments for Playwright in the smoke and end-to-end tests.
+    pub playwright_args: Vec<String>,
+}
+
+impl Options {
+    fn selected_steps(&self) -> Vec<&'static Step> {
+        let is_selected = |group: &Group| {
+            self.groups.contains(group)
+                || self.groups.is_empty() && *group == Group::Quick
+                || self.groups.contains(&Group::Full) && matches!(group, Group::Quick | Group::Extended)
+        };
+        STEPS.iter().filter(|step| step.groups.iter().any(is_selected)).collect()
+    }
+
+    /// Returns whether any selected step belongs to `group`.
+    fn includes(&self, group: Group) -> bool {
+        self.selected_steps().iter().any(|step| step.groups.contains(&group))
+    }
+}
+
+/// State shared by the steps of one run.
+struct TestRun<'a> {
+    options: &'a Options,
+    sites: SiteBuilds,
+    /// The `cargo install` that the end-to-end step started, if any.
+    installation: Option<Task<Installation>>,
+    /// Titles of the browser tests that passed only on retry.
+    flaky_tests: Vec<String>,
+}
+
+/// The outcome of a step that ran.
+struct StepResult {
+    passed: bool,
+    duration: Duration,
+}
+
+/// Runs the selected steps and prints a summary, whether they pass or not.
+pub fn run(options: &Options) -> Result<()> {
+    let start = Instant::now();
+    let steps = options.selected_steps();
+    let mut run = TestRun { options, sites: SiteBuilds::start(options), installation: None, flaky_tests: Vec::new() };
+    let mut results = Vec::new();
+    let outcome = steps.iter().enumerate().try_for_each(|(index, step)| {
+        println!("\n[{}/{}] {}", index + 1, steps.len(), step.name);
+        let step_start = Instant::now();
+        let outcome = setup::ensure(step.tools).and_then(|()| (step.run)(&mut run));
+        results.push(StepResult { passed: outcome.is_ok(), duration: step_start.elapsed() });
+        outcome
+    });
+    // Dropping the builds releases any that still wait for the native tools.
+    drop(run.sites);
+    background::cancel_all();
+    print!("\n{}", summary(&steps, &results, &run.flaky_tests, start.elapsed()));
+    outcome
+}
+
+fn summary(steps: &[&Step], results: &[StepResult], flaky_tests: &[String], total: Duration) -> String {
+    let mut text = String::from("Summary\n");
+    for (index, step) in steps.iter().enumerate() {
+        let (status, time) = match results.get(index) {
+            Some(result) => (if result.passed { "passed" } else { "FAILED" }, shell::format_duration(result.duration)),
+            None => ("not run", String::new()),
+        };
+        text += format!("  {:<30}{status:<8}{time:>12}", step.name).trim_end();
+        text += "\n";
+    }
+    if !flaky_tests.is_empty() {
+        text += "Flaky tests (passed only on retry):\n";
+        text.extend(flaky_tests.iter().map(|title| format!("  {title}\n")));
+    }
+    let verdict = if results.iter().all(|result| result.passed) { "All steps passed in" } else { "Failed after" };
+    text + &format!("{verdict} {}\n", shell::format_duration(total))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn step_names(groups: &[Group]) -> Vec<&'static str> {
+        let options = Options { groups: groups.to_vec(), ..Options::default() };
+        options.selected_steps().iter().map(|step| step.name).collect()
+    }
+
+    #[test]
+    fn the_default_tier_needs_no_release_build() {
+        assert_eq!(step_names(&[]), step_names(&[Group::Quick]));
+        let options = Options::default();
+        assert!([Group::Lint, Group::Js, Group::Native, Group::Smoke].iter().all(|group| options.includes(*group)));
+        assert!(!options.includes(Group::E2e) && !options.includes(Group::Install));
+    }
+
+    #[test]
+    fn the_full_tier_is_quick_and_extended_without_overlap() {
+        assert_eq!(step_names(&[Group::Full]), [step_names(&[Group::Quick]), step_names(&[Group::Extended])].concat());
+    }
+
+    #[test]
+    fn only_browser_and_archive_are_outside_the_full_tier() {
+        let all: Vec<&str> = STEPS.iter().map(|step| step.name).collect();
+        assert_eq!([step_names(&[Group::Full]), step_names(&[Group::Archive, Group::Browser])].concat(), all);
+    }
+
+    #[test]
+    fn lint_covers_both_targets() {
+        assert_eq!(step_names(&[Group::Lint]), ["Formatting", "JavaScript lint", "Clippy", "Clippy for wasm32"]);
+    }
+
+    #[test]
+    fn every_group_has_steps_and_is_in_the_usage_text() {
+        for (name, group) in GROUP_NAMES {
+            assert_eq!(Group::parse(name), Some(group));
+            assert!(!step_names(&[group]).is_empty(), "{name}");
+            assert!(crate::cli::USAGE.contains(&format!("\n    {name} ")), "{name}");
+        }
+        assert_eq!(Group::parse("fast"), None);
+    }
+
+    #[test]
+    fn the_summary_lists_failed_skipped_and_flaky_tests() {
+        let steps = Options { groups: vec![Group::E2e], ..Options::default() }.selected_steps();
+        let result = |passed, seconds| StepResult { passed, duration: Duration::from_secs(seconds) };
+        let text = summary(&steps, &[result(true, 65), result(false, 12)], &["a test".into()], Duration::from_secs(77));
+        let expected = [
+            "Summary",
+            "  Release build                 passed    1 min 05 s",
+            "  Size budgets                  FAILED          12 s",
+            "  End-to-end tests              not run",
+            "Flaky tests (passed only on retry):",
+            "  a test",
+            "Failed after 1 min 17 s",
+        ];
+        assert_eq!(text.lines().collect::<Vec<_>>(), expected);
+    }
+}

@@ -1,0 +1,128 @@
+//! The steps of `cargo xtask test`, in the order in which they run.
+
+use super::{
+    Group::{self, *},
+    TestRun, playwright, site_build, wasm_tests,
+};
+use crate::{
+    background, build, files, install_test,
+    setup::{self, Tool},
+    shell, size_budget,
+};
+use anyhow::Result;
+use std::{env, path::Path};
+
+/// One check of a test run.
+pub struct Step {
+    pub name: &'static str,
+    /// The groups that select this step, including its tier.
+    pub groups: &'static [Group],
+    /// Tools to install first.
+    pub tools: &'static [Tool],
+    pub run: fn(&mut TestRun) -> Result<()>,
+}
+
+pub const STEPS: &[Step] = &[
+    Step { name: "Formatting", groups: &[Quick, Lint], tools: setup::LINT, run: |_| check_formatting() },
+    Step { name: "JavaScript lint", groups: &[Quick, Lint, Js], tools: setup::JAVASCRIPT, run: |_| npm_run("lint") },
+    Step { name: "JavaScript unit tests", groups: &[Quick, Js], tools: setup::JAVASCRIPT, run: |_| npm_run("unit") },
+    Step { name: "Clippy", groups: &[Quick, Lint], tools: setup::LINT, run: |_| cargo("clippy", CLIPPY) },
+    Step { name: "Native tests", groups: &[Quick, Native], tools: setup::NATIVE, run: native_tests },
+    Step { name: "Development build", groups: &[Quick, Smoke], tools: &[], run: |run| run.sites.wait_for_dev() },
+    Step { name: "Smoke tests", groups: &[Quick, Smoke], tools: setup::SMOKE, run: smoke_tests },
+    // The next two steps come before the release build, whose link-time optimisation leaves a core free for them.
+    Step {
+        name: "Clippy for wasm32",
+        groups: &[Extended, Lint],
+        tools: setup::LINT,
+        run: |_| cargo("clippy for wasm32", CLIPPY_WASM),
+    },
+    Step { name: "Documentation", groups: &[Extended, Docs], tools: setup::NATIVE, run: |_| check_docs() },
+    Step { name: "Release build", groups: &[Extended, E2e], tools: &[], run: |run| run.sites.wait_for_release() },
+    Step {
+        name: "Size budgets",
+        groups: &[Extended, E2e],
+        tools: &[],
+        run: |_| size_budget::report(&build::existing_dist()?)?.map_or(Ok(()), Err),
+    },
+    Step { name: "End-to-end tests", groups: &[Extended, E2e], tools: setup::E2E, run: end_to_end_tests },
+    Step { name: "Install from git", groups: &[Extended, Install], tools: setup::E2E, run: install_from_git },
+    Step { name: "Wasm tests", groups: &[Browser], tools: setup::WASM_TESTS, run: |_| wasm_tests::run() },
+    Step {
+        name: "Install from an archive",
+        groups: &[Archive],
+        tools: setup::E2E,
+        run: |run| install_test::from_archive()?.check(&mut run.flaky_tests),
+    },
+];
+
+const CLIPPY: &str = "clippy --workspace --all-targets -- -D warnings";
+/// Uses the features of the release build.
+const CLIPPY_WASM: &str = "clippy --package faultline --lib --bins --test browser --target wasm32-unknown-unknown \
+                           --no-default-features --features split -- -D warnings";
+
+fn cargo(step: &str, args: &str) -> Result<()> {
+    shell::run(shell::cargo().args(args.split_whitespace()), step)
+}
+
+fn npm_run(script: &str) -> Result<()> {
+    shell::run(shell::command("npm").args(["run", script]).current_dir(setup::e2e_dir()), &format!("npm run {script}"))
+}
+
+fn check_formatting() -> Result<()> {
+    // `cargo fmt --all` covers only workspace members.
+    const STANDALONE: [&str; 4] =
+        ["xtask/bundle/src", "xtask/empty-app/src", "xtask/model-bench/src", "xtask/search-bench/src"];
+    cargo("the format check (fix it with `cargo fmt --all`)", "fmt --all --check")?;
+    let mut rustfmt = shell::command("rustfmt");
+    rustfmt.args(["--check", "--edition", "2024"]);
+    for dir in STANDALONE.map(|dir| crate::root().join(dir)) {
+        rustfmt.args(files::list(&dir)?.iter().filter(|path| path.ends_with(".rs")).map(|path| dir.join(path)));
+    }
+    shell::run(&mut rustfmt, "the format check (fix it with `rustfmt`)")
+}
+
+/// Documents the libraries and xtask. The `faultline` binary is left out: its output would overwrite the library's.
+fn check_docs() -> Result<()> {
+    let flags = format!("{} -D warnings", env::var("RUSTDOCFLAGS").unwrap_or_default());
+    let mut cargo = shell::cargo();
+    cargo.args(["doc", "--workspace", "--no-deps", "--lib", "--bin", "xtask", "--keep-going"]);
+    shell::run(cargo.env("RUSTDOCFLAGS", flags.trim()), "rustdoc")
+}
+
+/// Compiles the tests first, so that the sites can be prerendered while the tests run.
+fn native_tests(run: &mut TestRun) -> Result<()> {
+    cargo("compiling the native tests", "test --workspace --no-run")?;
+    run.sites.native_tools_are_ready();
+    cargo("the native tests", "test --workspace")
+}
+
+fn smoke_tests(run: &mut TestRun) -> Result<()> {
+    browser_suite(run, &site_build::smoke_server_root(), Some("smoke"), "the smoke tests")
+}
+
+fn end_to_end_tests(run: &mut TestRun) -> Result<()> {
+    let server_root = crate::root().join(build::WORK_DIR).join("e2e");
+    files::recreate_dir(&server_root)?;
+    files::copy_dir(&build::existing_dist()?, &server_root.join(playwright::NESTED_PATH))?;
+    if run.options.includes(Install) {
+        run.installation = Some(background::spawn("install", install_test::from_git));
+    }
+    browser_suite(run, &server_root, None, "the end-to-end tests")
+}
+
+/// Runs a Playwright suite against the site below `server_root`, which Python's web server serves.
+fn browser_suite(run: &mut TestRun, server_root: &Path, suite: Option<&str>, step: &str) -> Result<()> {
+    let mut command = playwright::command(server_root, playwright::NESTED_PATH, playwright::free_port()?)?;
+    command.envs(suite.map(|suite| ("FAULTLINE_SUITE", suite))).args(&run.options.playwright_args);
+    // A filter may match tests in only one of the two suites.
+    if !run.options.playwright_args.is_empty() && run.options.includes(Smoke) && run.options.includes(E2e) {
+        command.arg("--pass-with-no-tests");
+    }
+    playwright::run(&mut command, step, &mut run.flaky_tests)
+}
+
+fn install_from_git(run: &mut TestRun) -> Result<()> {
+    let installation = run.installation.take().map_or_else(install_test::from_git, background::Task::wait)?;
+    installation.check(&mut run.flaky_tests)
+}

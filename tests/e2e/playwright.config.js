@@ -40,6 +40,7 @@ export default defineConfig({
   use: {
     browserName: "chromium",
     baseURL: site,
+    actionTimeout: 30_000, // a wrong locator should not use up the whole timeout of a long test
     serviceWorkers: "block", // except where they are tested: a first visit is what the other tests are about
     launchOptions: { executablePath: FAULTLINE_CHROME, args: flags },
     screenshot: "only-on-failure",

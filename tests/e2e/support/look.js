@@ -16,6 +16,8 @@ export async function violations(page, { within = "html", runOnly = TAGS } = {})
     async ([within, runOnly]) => {
       // Describing all that passes would take it long.
       const options = { runOnly, iframes: false, resultTypes: ["violations"] };
+      // No enabled rule reads style sheets, and preloading the development build's `@import`s violates the CSP.
+      options.preload = { assets: ["media"] };
       const { violations } = await globalThis.axe.run({ include: within, exclude: "iframe" }, options);
       return violations.flatMap(({ id, help, nodes }) =>
         nodes.map(({ target, failureSummary }) => `${id}: ${help}\n  ${target}\n  ${failureSummary}`),

@@ -1,0 +1,28 @@
+// Page object for a flashcard, wherever it appears: in a deck, in the daily quiz or in an embed.
+
+/** A multiple-choice card that tests can rely on, with its right choice and a wrong one. */
+export const CHOICE_CARD = {
+  path: "cards/reliability/?card=reliability-always-503",
+  right: /an answer counts only if it is of use/,
+  wrong: /every single request gets an answer/,
+};
+
+/** A card that the student reveals and then rates. */
+export const RECALL_CARD = { path: "cards/reliability/?card=reliability-planned-maintenance" };
+
+/** Returns the locators of the card shown in `root`, which is a page or a frame. */
+export function cardPage(root) {
+  const card = root.getByRole("article", { name: /^Card/ });
+  return {
+    card,
+    question: card.getByRole("heading"),
+    choices: card.getByRole("list", { name: "Choices" }).getByRole("button"),
+    /** A choice or a rating. */
+    button: (name) => card.getByRole("button", { name }),
+    reveal: card.getByRole("button", { name: "Reveal the answer" }),
+    next: root.getByRole("button", { name: "Next card" }),
+    /** The card's entry in the deck's list of questions. */
+    listEntry: (question) =>
+      root.getByRole("listitem").filter({ has: root.getByRole("link", { name: question }) }).first(),
+  };
+}

@@ -1,0 +1,63 @@
+// Page object for a lab in presenter mode.
+import { expect } from "../support/faultline.js";
+
+/** Returns the locators and actions of presenter mode for a lab's page object. */
+export function presenter({ page, story }) {
+  return {
+    /** The button that a remote's forward key presses. */
+    next: page.locator("[data-hall=next]"),
+    pollOptions: page.locator(".ballot .text"),
+    correctOption: page.locator(".ballot .right .text"),
+    challengeConditions: page.locator(".challenge.shown li"),
+    layoutProblems: (minFontSize) => layoutProblems(page, minFontSize),
+
+    /** Presses the remote's back key, which first rewinds the current run, until the story is at `step`. */
+    async backTo(step) {
+      await expect(async () => {
+        if ((await story.currentStep.textContent()) !== String(step)) await page.keyboard.press("PageUp");
+        await expect(story.currentStep).toHaveText(String(step), { timeout: 100 });
+      }).toPass({ timeout: 10_000 });
+    },
+
+    /** Starts watching the poll. The returned function tells whether the answer has been shown since, however briefly. */
+    async watchForAnswer() {
+      await page.evaluate(() => {
+        globalThis.wasRevealed = false;
+        const check = () => (globalThis.wasRevealed ||= document.querySelector(".ballot .right") !== null);
+        new MutationObserver(check).observe(document.body, { subtree: true, attributes: true, childList: true });
+      });
+      return () => page.evaluate(() => globalThis.wasRevealed);
+    },
+  };
+}
+
+/** Lists what is off screen, covered by the button bar, or set smaller than `minFontSize` pixels. */
+function layoutProblems(page, minFontSize) {
+  return page.evaluate((minFontSize) => {
+    const describe = (element) =>
+      `${element.localName}.${element.getAttribute("class") ?? ""} “${element.textContent.trim().slice(0, 40)}”`;
+    const isShown = (element) => element.checkVisibility({ visibilityProperty: true });
+    const shown = (selector) => [...document.querySelectorAll(selector)].filter(isShown);
+    const found = [];
+    const content = ".say > *, .ballot li, .tally, .stage svg, .beside .setting > *";
+    const needed = shown(`${content}, .beside .marked, .hall-bar button`);
+    for (const element of needed) {
+      const { left, top, right, bottom, width } = element.getBoundingClientRect();
+      if (width === 0) continue;
+      if (left < -1 || top < -1 || right > innerWidth + 1 || bottom > innerHeight + 1) {
+        found.push(`cut off: ${describe(element)}`);
+      }
+    }
+    const bar = document.querySelector(".hall-bar").getBoundingClientRect();
+    for (const element of shown(content)) {
+      const { bottom, height } = element.getBoundingClientRect();
+      if (height > 0 && bottom > bar.top + 1) found.push(`behind the buttons: ${describe(element)}`);
+    }
+    for (const element of shown(".say > *, .ballot .text, .beside .marked :is(label, output, span)")) {
+      const size = parseFloat(getComputedStyle(element).fontSize);
+      if (element.textContent.trim() && size < minFontSize) found.push(`${size} px: ${describe(element)}`);
+    }
+    if (document.documentElement.scrollHeight > innerHeight + 1) found.push("the page scrolls");
+    return [...new Set(found)];
+  }, minFontSize);
+}

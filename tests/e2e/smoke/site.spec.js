@@ -1,0 +1,117 @@
+// Smoke tests of everything around the labs. Like labs.spec.js, they run on the development build.
+import { CHOICE_CARD, cardPage, RECALL_CARD } from "../pages/cards.js";
+import { labPage, labPath } from "../pages/lab.js";
+import { follow, justStart, open, ready, STILL } from "../support/faultline.js";
+import { expect, frameOf, listenToElements, test } from "../support/host.js";
+import { violations } from "../support/look.js";
+
+test.use(STILL);
+
+test("the home page leads to a lesson, its lab and its cards, and Back returns", async ({ page }) => {
+  await open(page, "");
+  const main = page.getByRole("main");
+  const heading = page.getByRole("heading", { level: 1 });
+  await follow(page, main.getByRole("link", { name: /^CAP/ }).first(), "**/topics/cap/");
+  await expect(heading).toHaveText("CAP and consistency");
+  await follow(page, main.getByRole("link", { name: "Open the lab" }).first(), "**/labs/cap/**");
+  await expect(labPage(page, "cap").story.region).toBeVisible();
+  await follow(page, main.getByRole("link", { name: /\d+ cards/ }), "**/cards/cap/");
+  await expect(cardPage(page).question).toBeVisible();
+  await page.goBack();
+  await page.goBack();
+  await expect(heading).toHaveText("CAP and consistency");
+});
+
+test("a search result opens its card", async ({ page }) => {
+  await open(page, "search/?q=satellites");
+  const result = page.getByRole("main").getByRole("listitem").filter({ hasText: /^Card/ }).getByRole("link");
+  const question = await result.textContent();
+  await result.click();
+  await expect(page.getByRole("article").getByRole("heading", { name: question })).toBeVisible();
+});
+
+test("answered cards are counted and survive a reload", async ({ page }) => {
+  const { button, reveal } = cardPage(page);
+  await open(page, CHOICE_CARD.path);
+  await button(CHOICE_CARD.wrong).click();
+  await open(page, RECALL_CARD.path);
+  await reveal.click();
+  await button("Good").click();
+  await page.getByRole("link", { name: "Course", exact: true }).first().click();
+  await expect(page.getByText(/1 of \d+ cards known, 2 tried/)).toBeVisible();
+  await page.reload();
+  await ready(page);
+  await expect(page.getByText(/1 of \d+ cards known, 2 tried/)).toBeVisible();
+
+  await page.getByRole("link", { name: "Progress" }).first().click();
+  const row = page.getByRole("row").filter({ hasText: "Reliability and availability" });
+  await expect(row.getByRole("cell").nth(1)).toHaveText("1");
+  await expect(row.getByRole("cell").nth(2)).toHaveText("1");
+  await expect(page.getByRole("heading", { name: "Beliefs to look at again" })).toBeVisible();
+});
+
+test("the daily quiz marks an answer and moves on", async ({ page }) => {
+  const { question, choices, button, next } = cardPage(page);
+  await open(page, "study/");
+  await justStart(page);
+  const first = await question.textContent();
+  await choices.first().click();
+  await expect(button("Right:")).toBeVisible();
+  await next.click();
+  await expect(question).not.toHaveText(first);
+});
+
+test("an exam is handed in and marked", async ({ page }) => {
+  await open(page, "exam/?seed=7&n=4&minutes=10&topics=cap,quorums");
+  await page.getByRole("button", { name: "Begin" }).click();
+  await expect(page.getByRole("article", { name: /^Question/ })).toBeVisible();
+  await page.getByText("Hand in", { exact: true }).click();
+  await page.getByRole("button", { name: "Hand in now" }).click();
+  await expect(page.getByText(/^0 of 4 right/)).toBeVisible();
+  await expect(page.getByText("○ No answer")).toHaveCount(4);
+});
+
+test("an imported deck can be studied", async ({ page }) => {
+  await open(page, "deck/");
+  const buffer = Buffer.from("question,answer,wrong 1\nIs a timeout a failure?,Not always,Always\n");
+  await page.getByLabel("Open a file").setInputFiles({ name: "Week 1.csv", mimeType: "text/csv", buffer });
+  await expect(page.getByText("“Week 1” opened: 1 card.")).toBeVisible();
+  await page.getByRole("region", { name: "Week 1" }).getByRole("link", { name: "Study" }).click();
+  await expect(cardPage(page).question).toHaveText("Is a timeout a failure?");
+});
+
+test("an embedded lab locks a setting and reports changes to its host page", async ({ page, baseURL, host }) => {
+  const events = await listenToElements(page);
+  const element = '<faultline-lab id="lab" lab="quorum" n="3" r="2" w="2" lock="n"></faultline-lab>';
+  await page.goto(await host(`<script async src="${baseURL}embed.js"></script>${element}`));
+  const lab = labPage(await frameOf(page, "#lab"), "quorum");
+  await expect(lab.slider("Copies of the data (N)")).toBeDisabled();
+  await lab.slider("Replies a read needs (R)").fill("1");
+  await expect.poll(async () => new URLSearchParams((await events("change")).at(-1)?.query).get("r")).toBe("1");
+});
+
+test("the protocol editor reports an error at its line and stops an endless loop", async ({ page }) => {
+  await open(page, "write/");
+  const program = page.getByRole("textbox", { name: "Program" });
+  const results = page.getByRole("region", { name: "How good is it?" });
+  await expect(results.getByRole("listitem").nth(1)).toContainText("✓");
+  await program.fill("function read(key) {\n  reply(disc[key])\n}");
+  await expect(page.locator(".ink")).toContainText("Line 2: disc is not known. Do you mean disk?");
+  await expect(program).toHaveAccessibleDescription(/Line 2: disc is not known/);
+  const start = Date.now();
+  await program.fill("function read(key) {\n  while (true) { }\n}");
+  await expect(results).toContainText("A server has stopped at line 2. This goes on for too long.");
+  expect(Date.now() - start).toBeLessThan(5_000);
+});
+
+for (const [name, path, landmark] of [
+  ["the home page", "", (page) => page.getByRole("heading", { name: "CAP and consistency" })],
+  ["the quorum lab", labPath("quorum"), (page) => labPage(page, "quorum").verdicts.summary],
+  ["a card", CHOICE_CARD.path, (page) => cardPage(page).question],
+]) {
+  test(`${name} has no accessibility violations`, async ({ page }) => {
+    await open(page, path);
+    await expect(landmark(page)).toBeVisible();
+    expect(await violations(page)).toEqual([]);
+  });
+}

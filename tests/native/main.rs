@@ -10,6 +10,7 @@ mod corpus;
 mod embed;
 mod evidence;
 mod knobs;
+mod lab_claims;
 mod library;
 mod links;
 mod markup;

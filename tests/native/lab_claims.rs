@@ -1,0 +1,76 @@
+//! Claims about the model that no card, preset or story makes, each checked against a lab's report.
+//!
+//! A browser test should check that a control reaches the model and that the result reaches the page. What the model
+//! computes for further inputs belongs here. `faultline report <LAB> <QUERY>` prints the report of a new row.
+
+use faultline::{labs, link};
+
+use crate::reports;
+
+/// A statement about a run, with the report lines that prove it.
+struct Claim {
+    statement: &'static str,
+    lab: &'static str,
+    /// The lab's query, unescaped as in the content files.
+    query: &'static str,
+    /// Text that the report must contain.
+    lines: &'static [&'static str],
+}
+
+const CLAIMS: &[Claim] = &[
+    Claim {
+        statement: "without a partition, CP and AP answer every request and have no conflict",
+        lab: "cap",
+        query: "do=0 write c0 x=1;50 write c0 x=2;80 read c2 x",
+        lines: &[
+            "CP: Requests answered: 3 of 3",
+            "AP: Requests answered: 3 of 3",
+            "CP: Conflicts: 0",
+            "AP: Conflicts: 0",
+        ],
+    },
+    Claim {
+        statement: "in a partition, a bank account pays out once under CP and twice under AP",
+        lab: "cap",
+        query: "story=bank",
+        lines: &["CP: Paid out: 80", "AP: Paid out: 160"],
+    },
+    Claim {
+        statement: "under the same traffic, one leader misses a request but loses no write, and several miss none",
+        lab: "families",
+        query: "",
+        lines: &[
+            "One leader: Requests without an answer: 1",
+            "One leader: Acknowledged writes lost: 0",
+            "Several leaders: Requests without an answer: 0",
+        ],
+    },
+    Claim {
+        statement: "a remote data centre writes quickly to its own leader and slowly to a single leader",
+        lab: "multi_leader",
+        query: "do=0 write c0 x=1;200 write c1 x=2",
+        lines: &["Data centre 2, write: 2 ms; with one leader: 103 ms"],
+    },
+    Claim {
+        statement: "key ranges overload one server, hashing spreads the data, and random placement reads from all",
+        lab: "placement",
+        query: "",
+        lines: &[
+            "Key range, fixed: data 6.00 × the fair share on A",
+            "Hash of key: data 1.03 × the fair share",
+            "reads 6.00 × the fair share on all",
+        ],
+    },
+];
+
+#[test]
+fn reports_support_every_claim() {
+    for Claim { statement, lab, query, lines } in CLAIMS {
+        let exhibit = labs::exhibit(lab).unwrap_or_else(|| panic!("unknown lab `{lab}`"));
+        let report = reports::report(exhibit, &link::from_readable(query));
+        assert!(report.notes.is_empty(), "{statement}: the {lab} lab rejects part of `{query}`");
+        for line in *lines {
+            assert!(report.text.contains(line), "{statement}: `{line}` is missing from the report:\n{}", report.text);
+        }
+    }
+}

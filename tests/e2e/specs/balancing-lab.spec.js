@@ -1,32 +1,22 @@
-// The load balancing lab: a student compares rules, breaks a server, and reads what a limit lets through.
-import { expect, openWhole as open, parameter, test } from "../support/faultline.js";
+// The load balancing lab.
+import { openLab } from "../pages/lab.js";
+import { expect, STILL, test } from "../support/faultline.js";
 
-const LAB = "labs/balancing/";
+test.use(STILL);
 
-const stage = (page) => page.getByRole("region", { name: "The servers and their queues", exact: true });
+test("the story and the settings drive the picture and the tables", async ({ page }) => {
+  const lab = await openLab(page, "balancing");
+  const rule = lab.setting("The next request goes");
+  await lab.story.follow("Look at two servers first", "0.3 seconds", "Ask all servers, but once a second");
+  await lab.story.follow("Look at two servers again");
+  await expect(rule).toHaveValue("two");
+  await expect(lab.story.region).toContainText("even with old figures");
 
-test("the story ends with old figures, and two choices cure them", async ({ page }) => {
-  await open(page, LAB);
-  await page.getByRole("button", { name: "Look at two servers first" }).click();
-  await page.getByRole("button", { name: "0.3 seconds" }).click();
-  await page.getByRole("button", { name: "Ask all servers, but once a second" }).click();
-  await page.getByRole("button", { name: "Look at two servers again" }).click();
-  await expect(page.getByLabel("The next request goes")).toHaveValue("two");
-  await expect(page.getByText("even with old figures")).toBeVisible();
-});
-
-test("a slow server shows which rules look at the queues", async ({ page }) => {
-  await open(page, `${LAB}?trouble=slow&busy=60`);
-  await page.getByLabel("The next request goes").selectOption({ label: "to each server in turn" });
-  await expect(stage(page)).toContainText("A queue grows without end.");
-  await expect.poll(() => parameter(page, "rule")).toBe("turns");
-  const row = page.getByRole("row", { name: /to the server with the fewest requests/ });
-  await expect(row).toContainText(/1\d\d ± \d+ ms/);
-});
-
-test("a limit of 100 a minute lets 200 through in a second", async ({ page }) => {
-  await open(page, LAB);
-  await page.getByRole("button", { name: "Rate limits" }).click();
-  const row = page.getByRole("row", { name: /fixed window/ });
-  await expect(row.getByRole("cell").first()).toHaveText("200");
+  await lab.reopen("trouble=slow&busy=60");
+  await lab.tabs.showAll();
+  await rule.selectOption({ label: "to each server in turn" });
+  await expect(lab.region("The servers and their queues")).toContainText("A queue grows without end.");
+  await lab.expectParameter("rule", "turns");
+  await expect(page.getByRole("row", { name: /to the server with the fewest requests/ })).toContainText(/1\d\d ± \d+ ms/);
+  await expect(page.getByRole("row", { name: /fixed window/ }).getByRole("cell").first()).toHaveText("200");
 });

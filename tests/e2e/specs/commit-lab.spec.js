@@ -1,27 +1,27 @@
-// The lab `commit`: the story from the coordinator's crash to the majority that makes it harmless.
-import { expect, open as begin, openWhole as open, parameter, test } from "../support/faultline.js";
+// The two-phase commit lab.
+import { openLab } from "../pages/lab.js";
+import { expect, STILL, test } from "../support/faultline.js";
 
-test("a student is led to a decision that a majority keeps", async ({ page }) => {
-  await begin(page, "labs/commit/");
-  const picture = page.getByRole("region", { name: "What the banks do", exact: true }).getByRole("img");
-  await page.getByRole("button", { name: "Let the coordinator crash" }).click();
-  await page.getByRole("button", { name: "They wait" }).click();
+test.use(STILL);
+
+test("the story and the settings drive the picture, the verdicts and the table", async ({ page }) => {
+  const lab = await openLab(page, "commit");
+  const { story } = lab;
+  const picture = lab.region("What the banks do").getByRole("img");
+  await story.follow("Let the coordinator crash", "They wait");
   await expect(picture).toHaveAccessibleName(/Crash before decide: both wait/);
-  await page.getByRole("button", { name: "Let the banks give up" }).click();
+  await story.follow("Let the banks give up");
   await expect(picture).toHaveAccessibleName(/Crash before tell B: only one/);
-  await page.getByLabel("A bank that has voted yes and hears nothing").selectOption({ label: "goes ahead" });
+  await lab.setting("A bank that has voted yes and hears nothing").selectOption({ label: "goes ahead" });
   await expect(picture).toHaveAccessibleName(/Crash before ask B: only one/);
-  await page.getByRole("button", { name: "Back to the story" }).click();
-  await page.getByRole("button", { name: "Let three servers keep the decision" }).click();
-  await expect(page.getByText("another server finishes the job")).toBeVisible();
-  await expect(page.getByText("2 promises kept")).toBeVisible();
-  await expect.poll(() => parameter(page, "keeper")).toBe("majority");
-});
+  await story.follow("Back to the story", "Let three servers keep the decision");
+  await expect(story.region).toContainText("another server finishes the job");
+  await expect(lab.verdicts.summary).toContainText("2 promises kept");
+  await lab.expectParameter("keeper", "majority");
 
-test("how many payments wait stands beside what simulated crashes leave", async ({ page }) => {
-  await open(page, "labs/commit/?silence=ask");
-  await page.getByRole("button", { name: "How many wait" }).click();
-  const row = page.getByRole("row").filter({ hasText: "Payments in doubt at a crash" });
-  await expect(row.getByRole("cell").first()).toHaveText("0.70");
-  await expect(row.getByRole("cell").last()).toHaveText(/^0\.\d\d to 0\.\d\d$/);
+  await lab.reopen("silence=ask");
+  await lab.tabs.open("How many wait");
+  const inDoubt = page.getByRole("row").filter({ hasText: "Payments in doubt at a crash" }).getByRole("cell");
+  await expect(inDoubt.first()).toHaveText("0.70");
+  await expect(inDoubt.last()).toHaveText(/^0\.\d\d to 0\.\d\d$/);
 });

@@ -1,31 +1,30 @@
-// The lab `flips`: the story from one changed bit to many changed ones, and bits that are changed by hand.
-import { expect, open as begin, openWhole as open, parameter, test } from "../support/faultline.js";
+// The bit flip lab.
+import { openLab } from "../pages/lab.js";
+import { expect, STILL, test } from "../support/faultline.js";
 
-test("a student is led from one changed bit to many", async ({ page }) => {
-  await begin(page, "labs/flips/");
-  const picture = page.getByRole("region", { name: "What arrives", exact: true }).getByRole("img");
+test.use(STILL);
+
+test("the story drives the picture, and bits are flipped by pointer and by keyboard", async ({ page }) => {
+  const lab = await openLab(page, "flips");
+  const picture = lab.region("What arrives").getByRole("img");
+  const firstBit = lab.button("Bit 1 of character 1, “P”");
   await expect(picture).toHaveAccessibleName(/“Pay \$900” arrives/);
-  await page.getByRole("button", { name: "Change two bits" }).click();
-  await page.getByRole("button", { name: "No, it is the same" }).click();
+  await lab.story.follow("Change two bits", "No, it is the same");
   await expect(picture).toHaveAccessibleName(/Sum: nothing is wrong, the bank reads “Pay \$010”/);
-  await page.getByRole("button", { name: "Change three bits" }).click();
+  await lab.story.follow("Change three bits");
   await expect(picture).toHaveAccessibleName(/ECC memory: repaired, wrongly/);
-  await page.getByRole("button", { name: "Change bits yourself" }).click();
-  await page.getByRole("button", { name: "Bit 1 of character 1, “P”" }).click();
+  await lab.story.follow("Change bits yourself");
+  await firstBit.click();
   await expect(picture).toHaveAccessibleName(/Reed–Solomon: something is wrong/);
-});
 
-test("bits are reached and changed by keyboard", async ({ page }) => {
-  await open(page, "labs/flips/?lost=0");
-  const first = page.getByRole("button", { name: "Bit 1 of character 1, “P”" });
-  await first.focus();
-  await page.keyboard.press("ArrowDown");
-  await page.keyboard.press("ArrowRight");
-  await page.keyboard.press("Enter");
-  const second = page.getByRole("button", { name: "Bit 2 of character 2, “a”" });
-  await expect(second).toBeFocused();
-  await expect(second).toHaveAttribute("aria-pressed", "true");
-  await expect.poll(() => parameter(page, "flips")).toBe("9");
-  await page.getByRole("button", { name: "Undo all changes to the bits" }).click();
-  await expect(second).toHaveAttribute("aria-pressed", "false");
+  await lab.reopen("lost=0");
+  await lab.tabs.showAll();
+  await firstBit.focus();
+  for (const key of ["ArrowDown", "ArrowRight", "Enter"]) await page.keyboard.press(key);
+  const flipped = lab.button("Bit 2 of character 2, “a”");
+  await expect(flipped).toBeFocused();
+  await expect(flipped).toHaveAttribute("aria-pressed", "true");
+  await lab.expectParameter("flips", "9");
+  await lab.button("Undo all changes to the bits").click();
+  await expect(flipped).toHaveAttribute("aria-pressed", "false");
 });

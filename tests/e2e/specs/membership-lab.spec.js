@@ -1,41 +1,42 @@
-// The lab on failure detectors: its story, a pause by hand, and the same crash among more servers.
-import { expect, menuOf, open as begin, openWhole as open, parameter, test } from "../support/faultline.js";
+// The failure detector lab.
+import { openLab } from "../pages/lab.js";
+import { expect, STILL, test } from "../support/faultline.js";
 
-const LAB = "labs/membership/";
+test.use(STILL);
 
-test("the story buries a living server, until the others are more patient", async ({ page }) => {
-  await begin(page, LAB);
+test("the story and the settings drive the picture and the large-cluster estimate", async ({ page }) => {
+  const lab = await openLab(page, "membership");
+  const { story } = lab;
+  await story.follow("When do all give D up?", "What if D is alive?", "Yes");
   const picture = page.getByRole("img", { name: /D is/ });
-  await page.getByRole("button", { name: "When do all give D up?" }).click();
-  await page.getByRole("button", { name: "What if D is alive?" }).click();
-  await page.getByRole("button", { name: "Yes", exact: true }).click();
-  await expect(picture).toHaveAccessibleName(/D is stuck. Taken for dead by 9 of the others/, { timeout: 20_000 });
-  await page.getByRole("button", { name: "Wait twice as long" }).click();
-  await expect(page.getByRole("slider", { name: "Patience with a suspect" })).toHaveValue("8");
-  await expect(page.getByText("nobody takes it for dead")).toBeVisible({ timeout: 20_000 });
-});
+  await expect(picture).toHaveAccessibleName(/D is stuck. Taken for dead by 9 of the others/);
+  await story.follow("Wait twice as long");
+  await expect(lab.slider("Patience with a suspect")).toHaveValue("8");
+  await expect(story.region).toContainText("nobody takes it for dead");
 
-test("a server's messages are held up by hand, and the link says so", async ({ page }) => {
-  await open(page, `${LAB}?servers=4&at=2s&do=`);
-  await menuOf(page, "r1");
-  await page.getByRole("button", { name: "Hold up its messages" }).click();
-  await expect(page.getByLabel("Steps as text, one per line")).toHaveValue("2000 hold r1 | r0 r2 r3");
-  await expect(page.getByRole("button", { name: "Let its messages through" })).toBeVisible();
-});
+  await test.step("adding a server keeps the elements of the others", async () => {
+    await lab.reopen("servers=4&do=");
+    const servers = page.locator(".beliefs-picture .server");
+    const first = await servers.first().elementHandle();
+    await page.getByRole("slider", { name: "Servers", exact: true }).press("ArrowRight");
+    await expect(servers).toHaveCount(5);
+    expect(await first.evaluate((server) => server.isConnected)).toBe(true);
+  });
 
-test("one server more leaves the others in the picture as they are", async ({ page }) => {
-  await begin(page, `${LAB}?servers=4&do=`);
-  const servers = page.locator(".beliefs-picture .server");
-  const first = await servers.first().elementHandle();
-  await page.getByRole("slider", { name: "Servers", exact: true }).press("ArrowRight");
-  await expect(servers).toHaveCount(5);
-  expect(await first.evaluate((server) => server.isConnected)).toBe(true);
-});
+  await test.step("the fault menu holds a server's messages", async () => {
+    await lab.reopen("servers=4&at=2s&do=");
+    await lab.tabs.showAll();
+    await lab.openFaultMenu("r1");
+    await lab.button("Hold up its messages").click();
+    await expect(lab.script).toHaveValue("2000 hold r1 | r0 r2 r3");
+    await expect(lab.button("Let its messages through")).toBeVisible();
+  });
 
-test("a thousand servers suspect a crash as soon, and declare it later", async ({ page }) => {
-  await open(page, LAB);
-  const larger = page.getByRole("region", { name: "More servers" });
-  await larger.getByRole("slider").fill("4");
-  await expect.poll(() => parameter(page, "crowd")).toBe("1000");
-  await expect(larger).toContainText(/Among 1,000 servers, .* declared after 1[34]\.\d s/, { timeout: 40_000 });
+  await test.step("the estimate follows the cluster size", async () => {
+    await lab.reopen("seed=1");
+    const estimate = lab.region("More servers");
+    await estimate.getByRole("slider").fill("4");
+    await lab.expectParameter("crowd", "1000");
+    await expect(estimate).toContainText(/Among 1,000 servers, .* declared after 1[34]\.\d s/, { timeout: 40_000 });
+  });
 });

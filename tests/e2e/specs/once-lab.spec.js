@@ -1,33 +1,29 @@
-// The lab `once`: the story, the order of the steps, and the run behind each row.
-import { expect, open as begin, openWhole as open, parameter, test } from "../support/faultline.js";
+// The exactly-once lab.
+import { openLab } from "../pages/lab.js";
+import { expect, STILL, test } from "../support/faultline.js";
 
-const LAB = "labs/once/";
+test.use(STILL);
 
-test("a student is led to the transaction that saves Ana", async ({ page }) => {
-  await begin(page, LAB);
-  const picture = page.getByRole("region", { name: "What Ana pays", exact: true });
-  await page.getByRole("button", { name: "Let the server crash" }).click();
-  await page.getByRole("button", { name: "Twice", exact: true }).click();
-  await expect(picture.getByRole("button", { name: "Crash before note: twice" })).toBeVisible();
-  await page.getByRole("button", { name: "Say “done” first" }).click();
-  await page.getByRole("button", { name: "Swap done and pay" }).click();
-  await expect.poll(() => parameter(page, "order")).toBe("pay-done-note");
-  await expect(page.getByText("1 promise broken")).toBeVisible();
-  await page.getByRole("button", { name: "Back to the story" }).click();
-  await page.getByRole("button", { name: "Join “pay” and “note”" }).click();
-  await expect(page.getByLabel("In one transaction")).toHaveValue("pay-note");
-  await expect(page.getByText("Ana pays once, wherever a server crashes.")).toBeVisible();
-  await expect(page.getByText("2 promises kept")).toBeVisible();
-});
+test("the story drives the crash table, and its rows and steps work by keyboard", async ({ page }) => {
+  const lab = await openLab(page, "once");
+  const { story } = lab;
+  const chargedTwice = lab.region("What Ana pays").getByRole("button", { name: "Crash before note: twice" });
+  await story.follow("Let the server crash", "Twice");
+  await expect(chargedTwice).toBeVisible();
+  await story.follow("Say “done” first");
+  await lab.button("Swap done and pay").click();
+  await lab.expectParameter("order", "pay-done-note");
+  await expect(lab.verdicts.summary).toContainText("1 promise broken");
+  await story.follow("Back to the story", "Join “pay” and “note”");
+  await expect(lab.setting("In one transaction")).toHaveValue("pay-note");
+  await expect(story.region).toContainText("Ana pays once, wherever a server crashes.");
+  await expect(lab.verdicts.summary).toContainText("2 promises kept");
 
-test("a row opens its run, by keyboard too, and a swap keeps the focus", async ({ page }) => {
-  await open(page, `${LAB}?tie=off`);
-  await page.getByRole("button", { name: "Crash before note: twice" }).first().focus();
-  await page.keyboard.press("Enter");
-  const told = page.getByRole("region", { name: "What happened", exact: true });
-  await expect(told).toContainText("A crashes before note.");
-  await expect(told).toContainText("B takes 80 from Ana.");
-  const swap = page.getByRole("button", { name: "Swap pay and note" });
-  await swap.click();
-  await expect(page.getByRole("button", { name: "Swap note and pay" })).toBeFocused();
+  await lab.reopen("tie=off");
+  await lab.tabs.showAll();
+  await chargedTwice.press("Enter");
+  await expect(lab.region("What happened")).toContainText("A crashes before note.");
+  await expect(lab.region("What happened")).toContainText("B takes 80 from Ana.");
+  await lab.button("Swap pay and note").click();
+  await expect(lab.button("Swap note and pay")).toBeFocused();
 });

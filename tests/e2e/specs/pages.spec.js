@@ -1,51 +1,64 @@
-// Every page by its address: it says what it is before the program runs and after, and can be read, seen and pressed.
-import { expect, open, ROUTES, test } from "../support/faultline.js";
-import { expectNoViolations, expectToFit, smallTargets } from "../support/look.js";
-import { translate } from "../support/translator.js";
+// The checks that every page must pass: metadata, layout, accessibility and translation. For labs see every-lab.spec.js.
+import { expect, open, ROUTES, STILL, test } from "../support/faultline.js";
+import { expectNoViolations, expectToFit } from "../support/look.js";
+import {
+  asPhone,
+  atSize,
+  expectMetadata,
+  expectNoAnimation,
+  expectPhoneLayout,
+  expectToLeaveTranslatedPage,
+  translatePage,
+} from "../support/page-checks.js";
 
-const PHONE = { width: 390, height: 844 };
+test.use(STILL);
 
-/** Pages of a kind share their layout, so the first one stands for the others on a phone itself. */
-const kindOf = (route) => (route.split("/").length > 2 ? route.split("/")[0] : route);
-const isFirst = (route, at) => ROUTES.findIndex((other) => kindOf(other) === kindOf(route)) === at;
+const lessons = ROUTES.filter((route) => /^topics\/./.test(route));
+const decks = ROUTES.filter((route) => /^cards\/./.test(route));
+const others = ROUTES.filter((route) => !/^(labs|topics|cards)\/./.test(route));
 
-/** Once the browser has translated a page, its story goes on, and the page can be left. */
-async function expectToGoOnTranslated(page) {
-  await page.evaluate(translate);
-  const steps = page.locator(".lab .story-steps button");
-  if (await steps.count()) {
-    const opening = async () => (await page.locator(".story .say").innerText()).toUpperCase().slice(0, 40);
-    const first = await opening();
-    await steps.nth(2).click();
-    await expect.poll(opening).not.toBe(first);
-  }
-  // Some pages hide the head of the site.
-  await page.locator(".site-header a[href$='glossary/']").dispatchEvent("click");
-  await expect(page.locator("h1")).toHaveText(/glossary/i);
-  await expect(page.locator("#panic")).toHaveCount(0);
+/** Pages that must also fit a screen of 320 pixels. */
+const NARROW_PAGES = ["study/", "deck/", "exam/", "progress/"];
+
+const LESSONS_WITH_WIDE_TABLES = ["topics/rebalancing/", "topics/durability/", "topics/scaling/"];
+
+async function expectTablesToFit(page) {
+  const tables = page.locator(".lesson .scroll");
+  expect(await tables.count()).toBeGreaterThan(1);
+  expect(await tables.evaluateAll((all) => all.filter((table) => table.scrollWidth > table.clientWidth).length)).toBe(0);
 }
 
-for (const [at, route] of ROUTES.entries()) {
-  const tag = isFirst(route, at) ? ["@phone"] : [];
-  // One visit for all of it: opening a page is what takes the time.
-  test(`/${route} opens by its address, has no violation, fits, and can be translated`, { tag }, async ({ page }) => {
-    const file = await (await page.request.get(route)).text();
-    await open(page, route);
-    const prerendered = await page.evaluate((file) => {
-      const page = new DOMParser().parseFromString(file, "text/html");
-      return page.querySelector("h1").textContent;
-    }, file);
-    await expect(page.getByRole("heading", { level: 1 })).toHaveText(prerendered);
-    await expect(page).toHaveTitle(/Faultline/);
-    expect(await page.locator("meta[name=description]").getAttribute("content")).toMatch(/\S{2,} .*[.?]$/);
-    await expectToFit(page);
-    const screen = page.viewportSize();
-    await page.setViewportSize(PHONE);
-    await expect.poll(() => smallTargets(page)).toEqual([]);
-    await expectToFit(page);
-    await page.setViewportSize(screen);
-    // Axe sees all that a lab offers in a11y.spec.js.
-    if (!route.startsWith("labs/")) await expectNoViolations(page);
-    await expectToGoOnTranslated(page);
+/** Loads a page and checks it. `axe` lists the screens, "desktop" and "phone", on which to run axe. */
+async function checkPage(page, route, axe) {
+  await open(page, route);
+  await expectMetadata(page, route);
+  await expectToFit(page);
+  await expectNoAnimation(page);
+  if (NARROW_PAGES.includes(route)) await atSize(page, { width: 320, height: 568 }, () => expectToFit(page));
+  await asPhone(page, async () => {
+    await expectPhoneLayout(page);
+    if (LESSONS_WITH_WIDE_TABLES.includes(route)) await expectTablesToFit(page);
+    if (axe.includes("phone")) await expectNoViolations(page);
   });
+  if (axe.includes("desktop")) await expectNoViolations(page);
+  await translatePage(page);
+  await expectToLeaveTranslatedPage(page);
 }
+
+// The first lesson and the first deck stand for the phone layout of their template.
+for (const route of [...others, lessons[0], decks[0]]) {
+  test(`/${route} opens by its URL, fits, is accessible and survives translation`, ({ page }) =>
+    checkPage(page, route, ["desktop", "phone"]));
+}
+
+// Each lesson has figures and tables of its own.
+test("every other lesson opens by its URL, fits, is accessible and survives translation", async ({ page }) => {
+  test.setTimeout(lessons.length * 20_000);
+  for (const route of lessons.slice(1)) await test.step(route, () => checkPage(page, route, ["desktop"]));
+});
+
+// Decks differ only in their text, and tests/native/pages.rs checks the headings, ids and names of each.
+test("every other deck opens by its URL, fits and survives translation", async ({ page }) => {
+  test.setTimeout(decks.length * 10_000);
+  for (const route of decks.slice(1)) await test.step(route, () => checkPage(page, route, []));
+});

@@ -1,50 +1,48 @@
-// The program that readers get, cut and shrunk, comes to the same results as the native one: to its fingerprints, and
-// to each line of its reports, in their order.
+// The release wasm, split and optimised, must give the same fingerprints and report lines as the native build.
 import { readFileSync } from "node:fs";
-import { expect, open, STILL, test } from "../support/faultline.js";
+import { labPage } from "../pages/lab.js";
+import { expect, STILL, test } from "../support/faultline.js";
 
 test.use(STILL);
 
-/** What the native tests keep of each lab's presets and promised links. */
-const KEPT = readFileSync(new URL("../../parity/reports.txt", import.meta.url), "utf8")
+/** The golden reports of each lab's presets and released links, as the native tests write them. */
+const GOLDEN = readFileSync(new URL("../../parity/reports.txt", import.meta.url), "utf8")
   .split(/^--- /m)
   .slice(1)
-  .map((entry) => /^(?<lab>\w+)\?(?<query>.*)\n(?<report>[^]*)Trace: (?<fingerprint>\S+)\n\n$/.exec(entry).groups)
-  .filter(({ query }) => query !== ""); // that address opens the story
+  .map((entry) => /^(?<id>\w+)\?(?<query>[^\n]*)\n(?<report>.*)Trace: (?<fingerprint>\S+)\n\n$/s.exec(entry).groups)
+  .filter(({ query }) => query !== ""); // An empty query opens the story instead.
 
-/** In the page: the text of a button that copies, which a script is told. */
-function taken(name) {
-  let text = "";
-  document.addEventListener("faultline-taken", ({ detail }) => (text = detail.text), { once: true });
-  document.querySelector(`.take [name=${name}]`)?.dispatchEvent(new MouseEvent("click", { bubbles: true, detail: -1 }));
-  return text;
-}
+/** The labs are spread over this many tests, each of which loads the app once. */
+const SHARDS = 3;
 
-/** Those of the wanted lines that do not follow one another among the lines. */
-function missing(wanted, lines) {
+/** Returns the expected lines that do not occur, in their order, among the actual ones. */
+function missingLines(expected, actual) {
   let next = 0;
-  return wanted.filter((line) => {
-    const at = lines.indexOf(line, next);
+  return expected.filter((line) => {
+    const at = actual.indexOf(line, next);
     if (at >= 0) next = at + 1;
     return at < 0;
   });
 }
 
-for (const lab of new Set(KEPT.map(({ lab }) => lab))) {
-  test(`${lab} comes to its native fingerprints and reports`, async ({ page }) => {
-    test.slow();
-    await open(page, `labs/${lab}/`);
-    for (const { query, report, fingerprint } of KEPT.filter((kept) => kept.lab === lab)) {
-      await page.evaluate((query) => {
-        history.pushState(null, "", `?${query}`);
-        dispatchEvent(new PopStateEvent("popstate"));
-      }, query);
-      await expect(async () => {
-        expect(await page.evaluate(taken, "link"), query).toMatch(new RegExp(`trace=\\d+\\.${fingerprint}$`));
-        // The page's report has the run's log, too.
-        const lines = (await page.evaluate(taken, "report")).split("\n");
-        expect(missing(report.trimEnd().split("\n"), lines), query).toEqual([]);
-      }).toPass({ intervals: [50, 100, 250], timeout: 30_000 });
+for (let shard = 0; shard < SHARDS; shard += 1) {
+  const ids = [...new Set(GOLDEN.map(({ id }) => id))].filter((_, index) => index % SHARDS === shard);
+  test(`fingerprints and reports match the native ones: ${ids.join(", ")}`, async ({ page }) => {
+    test.setTimeout(ids.length * 60_000);
+    await labPage(page, ids[0]).open();
+    for (const id of ids) {
+      const lab = labPage(page, id);
+      await lab.reopen();
+      for (const { query, report, fingerprint } of GOLDEN.filter((golden) => golden.id === id)) {
+        await lab.navigate(`labs/${id}/?${query}`);
+        const message = `${id}?${query}`;
+        await expect(async () => {
+          expect(await lab.share.link(), message).toMatch(new RegExp(`trace=\\d+\\.${fingerprint}$`));
+          // The page's report also contains the event log.
+          const lines = (await lab.share.report()).split("\n");
+          expect(missingLines(report.trimEnd().split("\n"), lines), message).toEqual([]);
+        }).toPass({ intervals: [20, 50, 100], timeout: 30_000 });
+      }
     }
   });
 }

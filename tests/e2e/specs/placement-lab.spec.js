@@ -1,110 +1,80 @@
-// The placement lab: the same keys under five strategies, what requests touch, salting, and people's own keys.
-import { expect, openWhole as open, parameter, test } from "../support/faultline.js";
-import { expectNoViolations, expectToFit } from "../support/look.js";
+// The sharding lab: the same keys under five placement strategies.
+import { enter, labPage, openLabWithAllTabs } from "../pages/lab.js";
+import { expect, open, parameter, STILL, test } from "../support/faultline.js";
+import { asPhone } from "../support/page-checks.js";
 
-const LAB = "labs/placement/";
+test.use(STILL);
 
-const strategies = (page) => page.getByRole("region", { name: "The same keys, placed by five strategies" });
-const lanes = (page, name) => strategies(page).getByRole("img", { name: new RegExp(`^${name}:`) });
-const choose = (page, name) => strategies(page).getByRole("button", { name, exact: true });
-const details = (page) => page.getByRole("region", { name: "The chosen strategy", exact: true });
-const touches = (page) => page.getByRole("region", { name: "What a request touches", exact: true });
-const own = (page) => page.getByRole("region", { name: "Your own keys", exact: true });
+const strategies = (lab) => lab.region("The same keys, placed by five strategies");
+const chart = (lab, strategy) => strategies(lab).getByRole("img", { name: new RegExp(`^${strategy}:`) });
 
-test("each strategy says how busy its busiest node is", async ({ page }) => {
-  await open(page, LAB);
-  await expect(lanes(page, "Key range, fixed")).toHaveAccessibleName(/data 6\.00\s× the fair share on A/);
-  await expect(lanes(page, "Hash of key")).toHaveAccessibleName(/data 1\.0\d\s× the fair share/);
-  await expect(lanes(page, "Random")).toHaveAccessibleName(/reads 6\.00\s× the fair share on all/);
+test("strategies, servers and salting are changed by keyboard", async ({ page }) => {
+  const lab = await openLabWithAllTabs(page, "placement");
+  await expect(chart(lab, "Random")).toHaveAccessibleName(/reads 6\.00\s× the fair share on all/);
+  const compound = strategies(lab).getByRole("button", { name: "Compound key", exact: true });
+  await compound.press("Enter");
+  await expect(compound).toHaveAttribute("aria-pressed", "true");
+  await expect(lab.region("The chosen strategy").getByRole("status")).toContainText("Compound key: data");
+  await lab.expectParameter("show", "compound");
+  const fanOut = (name) => lab.region("What a request touches").getByRole("row", { name }).getByRole("cell").nth(2);
+  await expect(fanOut(/^Compound key/)).toContainText("1 server");
+  await expect(fanOut(/^Hash of key/)).toContainText("6 servers");
+
+  await lab.slider("Servers").press("ArrowRight");
+  await lab.slider("Servers").press("ArrowRight");
+  await expect(chart(lab, "Random")).toHaveAccessibleName(/reads 8\.00\s× the fair share on all/);
+  await lab.expectParameter("nodes", "8");
+  await lab.undo.click();
+  await expect(chart(lab, "Random")).not.toHaveAccessibleName(/reads 8\.00/);
+
+  await test.step("a phone shows one measure at a time", () =>
+    asPhone(page, async () => {
+      await lab.reopen("seed=1");
+      await page.getByRole("group", { name: "Measure" }).getByRole("button", { name: "Reads" }).click();
+      await expect(strategies(lab).getByText(/6\.00\s× on all/)).toBeVisible();
+    }));
+
+  await test.step("salting spreads the writes and multiplies the reads", async () => {
+    await lab.reopen("data=users&access=celebrity");
+    const salting = lab.region("Hot keys and salting");
+    await expect(salting.getByText("Nothing is salted yet.")).toBeVisible();
+    await lab.slider("Number of hot names to salt").press("ArrowRight");
+    await expect(salting.getByText("over 10 sub-keys each; a read of one asks for 10")).toBeVisible();
+    const byHash = salting.getByRole("row", { name: /^Hash of key/ }).getByRole("cell");
+    await expect(byHash).toHaveText([/2\.51\s× → 6\.10\s×/, /2\.51\s× → 1\.24\s×/]);
+  });
 });
 
-test("a strategy is chosen by keyboard, and its figures are told", async ({ page }) => {
-  await open(page, LAB);
-  await choose(page, "Compound key").focus();
-  await page.keyboard.press("Enter");
-  await expect(choose(page, "Compound key")).toHaveAttribute("aria-pressed", "true");
-  await expect(details(page).getByRole("status")).toContainText("Compound key: data");
-  await expect.poll(() => parameter(page, "show")).toBe("compound");
-  const week = touches(page).getByRole("row", { name: /^Compound key/ });
-  await expect(week.getByRole("cell").nth(2)).toContainText("1 server");
-  const byHash = touches(page).getByRole("row", { name: /^Hash of key/ });
-  await expect(byHash.getByRole("cell").nth(2)).toContainText("6 servers");
-});
-
-test("sliders change the nodes at once, and can be undone", async ({ page }) => {
-  await open(page, LAB);
-  const nodes = page.getByRole("slider", { name: "Servers" });
-  await nodes.focus();
-  await page.keyboard.press("ArrowRight");
-  await page.keyboard.press("ArrowRight");
-  await expect(lanes(page, "Random")).toHaveAccessibleName(/reads 8\.00\s× the fair share on all/);
-  await expect.poll(() => parameter(page, "nodes")).toBe("8");
-  await page.getByRole("button", { name: "Undo", exact: true }).click();
-  await expect(lanes(page, "Random")).not.toHaveAccessibleName(/reads 8\.00/);
-});
-
-test("salting parts the writes and multiplies the reads", async ({ page }) => {
-  await open(page, `${LAB}?data=users&access=celebrity`);
-  const hot = page.getByRole("region", { name: "Hot keys and salting", exact: true });
-  await expect(hot.getByText("Nothing is salted yet.")).toBeVisible();
-  await page.getByRole("slider", { name: "Number of hot names to salt" }).focus();
-  await page.keyboard.press("ArrowRight");
-  await expect(hot.getByText("over 10 sub-keys each; a read of one asks for 10")).toBeVisible();
-  const byHash = hot.getByRole("row", { name: /^Hash of key/ });
-  await expect(byHash.getByRole("cell")).toHaveText([/2\.51\s× → 6\.10\s×/, /2\.51\s× → 1\.24\s×/]);
-});
-
-test("own keys are placed, bad rows are explained, and a short list travels in the link", async ({ page }) => {
-  await open(page, LAB);
-  const rows = 'key,reads\nann,30\nbob,many\n"c, d",2\nann,1\n';
-  await own(page).getByRole("textbox", { name: "Your own keys" }).fill(rows);
-  await own(page).getByRole("button", { name: "Use these keys" }).click();
-  await expect(own(page).getByRole("status").last()).toContainText("2 keys from 4 rows");
-  await expect(own(page).getByRole("row", { name: /^3/ })).toContainText("many is no number of reads");
-  await expect.poll(() => parameter(page, "data")).toBe("own");
+test("a short list of custom keys travels in the link, and a file stays in its tab", async ({ page }) => {
+  const lab = await openLabWithAllTabs(page, "placement");
+  const panel = lab.region("Your own keys");
+  const status = panel.getByRole("status").last();
+  await panel.getByRole("textbox", { name: "Your own keys" }).fill('key,reads\nann,30\nbob,many\n"c, d",2\nann,1\n');
+  await lab.button("Use these keys").click();
+  await expect(status).toContainText("2 keys from 4 rows");
+  await expect(panel.getByRole("row", { name: /^3/ })).toContainText("many is no number of reads");
+  await lab.expectParameter("data", "own");
   expect(parameter(page, "own")).toContain("bob,many");
   await open(page, page.url());
-  await expect(own(page).getByRole("status").last()).toContainText("2 keys from 4 rows");
-});
+  await lab.tabs.showAll();
+  await expect(status).toContainText("2 keys from 4 rows");
 
-test("a file is opened and stays here; a link to it says so elsewhere", async ({ page, context }) => {
-  await open(page, LAB);
-  const lines = Array.from({ length: 3000 }, (_, at) => `customer-${at}`).join("\n");
-  const file = { name: "keys.txt", mimeType: "text/plain", buffer: Buffer.from(lines) };
-  await own(page).locator("input[type=file]").setInputFiles(file);
-  await expect(own(page).getByRole("status").last()).toContainText("3,000 keys from 3,000 rows");
-  await expect.poll(() => parameter(page, "keys")).toMatch(/^[0-9a-z]{7}$/);
-  const other = await context.newPage();
+  const buffer = Buffer.from(Array.from({ length: 3000 }, (_, index) => `customer-${index}`).join("\n"));
+  await panel.locator("input[type=file]").setInputFiles({ name: "keys.txt", mimeType: "text/plain", buffer });
+  await expect(status).toContainText("3,000 keys from 3,000 rows");
+  await lab.expectParameter("keys", expect.stringMatching(/^[0-9a-z]{7}$/));
+  const other = await page.context().newPage();
   await open(other, page.url());
+  await labPage(other, "placement").tabs.showAll();
   await expect(other.getByText(/stayed in the browser where it was opened/)).toBeVisible();
-  await other.close();
 });
 
-test("many keys are placed while the page stays usable, and can be stopped", async ({ page }) => {
-  await open(page, `${LAB}?n=1000000`);
-  const seed = page.getByLabel("Seed", { exact: true });
-  await expect(lanes(page, "Hash of key")).toBeVisible({ timeout: 25_000 });
-  await seed.fill("2");
-  await seed.blur();
-  await page.getByRole("button", { name: "Stop", exact: true }).click();
+test("placing a million keys can be stopped and continued", async ({ page }) => {
+  const lab = await openLabWithAllTabs(page, "placement", "n=1000000");
+  await expect(chart(lab, "Hash of key")).toBeVisible({ timeout: 25_000 });
+  await enter(lab.setting("Seed", { exact: true }), "2");
+  await lab.button("Stop", { exact: true }).click();
   await expect(page.getByText("Stopped. You still see the results of the old settings.")).toBeVisible();
-  await page.getByRole("button", { name: "Continue", exact: true }).click();
-  await expect(page.getByRole("button", { name: "Continue", exact: true })).toHaveCount(0);
-});
-
-test("nothing is wider than the page", { tag: "@phone" }, async ({ page }) => {
-  if (page.viewportSize().width > 640) await page.setViewportSize({ width: 640, height: 480 });
-  await open(page, LAB);
-  await expectToFit(page);
-});
-
-test("a phone shows one measure at a time", { tag: "@phone-only @phone" }, async ({ page }) => {
-  await open(page, LAB);
-  await page.getByRole("group", { name: "Measure" }).getByRole("button", { name: "Reads" }).click();
-  await expect(strategies(page).getByText(/6\.00\s× on all/)).toBeVisible();
-});
-
-test("nothing stands in anybody's way, by day and by night", { tag: "@phone" }, async ({ page }) => {
-  await open(page, `${LAB}?data=users&access=celebrity&hot=1&weights=2`);
-  await expectNoViolations(page);
+  await lab.button("Continue", { exact: true }).click();
+  await expect(lab.button("Continue", { exact: true })).toHaveCount(0);
 });

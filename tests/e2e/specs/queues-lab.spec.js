@@ -1,61 +1,56 @@
-// The queues lab: a student follows the story, changes the load, and compares formula and simulation.
-import { expect, open as begin, openWhole as open, parameter, test } from "../support/faultline.js";
+// The queueing lab.
+import { openLab } from "../pages/lab.js";
+import { expect, STILL, test } from "../support/faultline.js";
 import { expectToFit } from "../support/look.js";
+import { atSize } from "../support/page-checks.js";
 
-const LAB = "labs/queues/";
+test.use(STILL);
 
-const stage = (page) => page.getByRole("region", { name: "The queue and its servers", exact: true });
+test("the story, the load and a user's own numbers drive the picture and the verdicts", async ({ page }) => {
+  const lab = await openLab(page, "queues");
+  const { story } = lab;
+  const stage = lab.region("The queue and its servers");
+  await expect(stage).toContainText(/(19|20)\d(\.\d)? ms on average/);
+  await story.follow("Make it 75 % busy", "300 ms");
+  await expect(story.region).toContainText("✗ Not quite: 300 ms");
+  await story.follow("Make it 95 % busy", "Buy ten servers", "Let them share one queue");
+  await expect(lab.setting("They queue")).toHaveValue("one");
+  await expect(story.region).toContainText("Nobody waits while a server is free");
 
-test("the story leads from a half-busy server to one queue for ten", async ({ page }) => {
-  await begin(page, LAB);
-  await expect(stage(page)).toContainText(/(19|20)\d(\.\d)? ms on average/);
-  await page.getByRole("button", { name: "Make it 75 % busy" }).click();
-  await page.getByRole("button", { name: "300 ms" }).click();
-  await expect(page.getByText("✗ Not quite: 300 ms")).toBeVisible();
-  await page.getByRole("button", { name: "Make it 95 % busy" }).click();
-  await page.getByRole("button", { name: "Buy ten servers" }).click();
-  await page.getByRole("button", { name: "Let them share one queue" }).click();
-  await expect(page.getByLabel("They queue")).toHaveValue("one");
-  await expect(page.getByText("Nobody waits while a server is free")).toBeVisible();
-});
+  await test.step("a shared queue solves a challenge", async () => {
+    await lab.reopen("n=10&busy=90&line=chance");
+    await lab.tabs.open("Challenges");
+    await lab.setting("They queue").selectOption({ label: "in one queue for all servers" });
+    await expect(page.getByText("✓ Solved")).toBeVisible();
+    await lab.expectParameter("line", null);
+  });
 
-test("too much load breaks the promises, and the chart has its table", async ({ page }) => {
-  await open(page, `${LAB}?busy=110`);
-  await expect(stage(page)).toContainText("The queue grows without end.");
-  await page.getByText(/promises? broken/).click();
-  await expect(page.getByText("More requests arrive than all servers together can do.").first()).toBeVisible();
-  const curve = page.locator(".by-load");
-  await curve.getByText("Show as a table").click();
-  await expect(curve.getByRole("columnheader", { name: "formula" })).toBeVisible();
-});
+  await test.step("overload violates a guarantee, and the chart has a table", async () => {
+    await lab.reopen("busy=110");
+    await lab.tabs.showAll();
+    await expect(stage).toContainText("The queue grows without end.");
+    await expect(lab.verdicts.summary).toContainText(/promises? broken/);
+    await expect(page.getByText("More requests arrive than all servers together can do.").first()).toBeVisible();
+    const chart = page.locator(".by-load");
+    await chart.getByText("Show as a table").click();
+    await expect(chart.getByRole("columnheader", { name: "formula" })).toBeVisible();
+  });
 
-test("a developer puts her own numbers in the place of the settings", async ({ page }) => {
-  await open(page, LAB);
-  await page.getByRole("button", { name: "Use your own numbers" }).click();
-  const load = page.getByRole("textbox", { name: "Requests a second" });
-  await expect(load).toBeFocused();
-  await load.fill("300");
-  const own = page.getByRole("region", { name: "Your own service" });
-  await own.getByRole("textbox", { name: "Time that a request needs by itself" }).fill("40");
-  await own.getByRole("textbox", { name: "Servers", exact: true }).fill("8");
-  await expect(page.getByText("The servers are 150 % busy.")).toBeVisible();
-  await expect(page.getByText("You need at least 13, better 16.")).toBeVisible();
-  await expect(stage(page)).toContainText("The queue grows without end.");
-  await expect.poll(() => parameter(page, "load")).toBe("300");
-  await page.getByRole("button", { name: "Start with the story" }).click();
-  await expect(page.getByRole("slider", { name: "Servers are busy, in percent of the time" })).toBeVisible();
-});
-
-test("a challenge is solved by a common queue", async ({ page }) => {
-  await open(page, `${LAB}?n=10&busy=90&line=chance`);
-  await page.getByRole("button", { name: "Challenges" }).click();
-  await page.getByLabel("They queue").selectOption({ label: "in one queue for all servers" });
-  await expect(page.getByText("✓ Solved")).toBeVisible();
-  await expect.poll(() => parameter(page, "line")).toBe(null);
-});
-
-test("on a phone nothing is wider than the page", { tag: "@phone" }, async ({ page }) => {
-  if (page.viewportSize().width > 640) await page.setViewportSize({ width: 320, height: 640 });
-  await open(page, LAB);
-  await expectToFit(page);
+  await test.step("a user's own numbers replace the settings", async () => {
+    await lab.reopen("seed=1");
+    await atSize(page, { width: 320, height: 640 }, () => expect(() => expectToFit(page)).toPass({ timeout: 5_000 }));
+    await lab.button("Use your own numbers").click();
+    const load = page.getByRole("textbox", { name: "Requests a second" });
+    await expect(load).toBeFocused();
+    await load.fill("300");
+    const service = lab.region("Your own service");
+    await service.getByRole("textbox", { name: "Time that a request needs by itself" }).fill("40");
+    await service.getByRole("textbox", { name: "Servers", exact: true }).fill("8");
+    await expect(page.getByText("The servers are 150 % busy.")).toBeVisible();
+    await expect(page.getByText("You need at least 13, better 16.")).toBeVisible();
+    await expect(stage).toContainText("The queue grows without end.");
+    await lab.expectParameter("load", "300");
+    await story.follow("Start with the story");
+    await expect(lab.slider("Servers are busy, in percent of the time")).toBeVisible();
+  });
 });

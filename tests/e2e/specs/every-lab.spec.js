@@ -1,0 +1,265 @@
+// The checks that every lab must pass. Page loads dominate the running time, so each lab is loaded once as a page and
+// once as an embed, and a new check that applies to all labs belongs here as a step.
+import { finishPrinting, imageDialog, inspectSvg, print, rasterise } from "../pages/export.js";
+import { LAB_IDS, labPage, labPath, openLab } from "../pages/lab.js";
+import { presenter } from "../pages/presenter.js";
+import { expect, knobsOf, STILL, test } from "../support/faultline.js";
+import { expectNoViolations, expectToFit, smallLetters, violations } from "../support/look.js";
+import {
+  asPhone,
+  atSize,
+  expectMetadata,
+  expectNoAnimation,
+  expectPhoneLayout,
+  expectToLeaveTranslatedPage,
+  FRAME,
+  PHONE,
+  translatePage,
+} from "../support/page-checks.js";
+
+test.use(STILL);
+
+/** The labs that stand for all others where a check concerns only shared code. */
+const CORE_LABS = ["quorum", "cap", "availability"];
+
+/** The smallest text in a picture, in screen pixels. */
+const MIN_PICTURE_FONT = 12;
+
+const PROJECTORS = [
+  { size: { width: 1920, height: 1080 }, minFontSize: 28 },
+  { size: { width: 1024, height: 768 }, minFontSize: 0 },
+];
+
+/** The pictures that each lab must offer for export. */
+const PICTURES = {
+  availability: ["Block diagram", "A simulated year"],
+  replication_log: ["The log and the tables"],
+  single_leader: ["The cluster", "Timeline diagram"],
+  multi_leader: ["The data centres", "Comparing versions", "Timeline diagram"],
+  quorum: ["The cluster", "How the quorums overlap", "Timeline diagram", "Chance of a stale read"],
+  cap: ["The same requests under each system", "CP", "AP", "Timeline diagram: CP", "Timeline diagram: AP"],
+  raft: ["The servers and their logs", "Timeline diagram"],
+  families: ["The same traffic under each family", "One leader", "Several leaders", "No leader"],
+  placement: ["What each server has to do", "Who knows where a shard is?"],
+  rebalancing: ["What moves", "How much moves when a server joins", "How evenly a ring spreads the keys"],
+  cache: ["Readers, cache and database", "In numbers"],
+  balancing: ["The servers and their queues"],
+  queues: ["The queue and its servers", "Who waits how long", "The queue over time", "More machines, less work"],
+  once: ["What Ana pays"],
+  commit: ["What the banks do"],
+  saved: ["What a power cut leaves"],
+  membership: ["What the servers believe", "Timeline diagram"],
+  healing: ["The run"],
+  alarm: ["The run"],
+};
+
+/** States that draw something the default state does not. They get their own accessibility and layout check. */
+const OTHER_STATES = {
+  alarm: ["errors=0s 0.05%&load=10"],
+  cache: ["room=2000", "show=rules", "show=steps"],
+  healing: ["trouble=load&pods=3&busy=67&scale=80", "trouble=bug"],
+  placement: ["data=users&access=celebrity&hot=1&weights=2"],
+  rebalancing: ["scheme=mod", "n=30&scheme=rendezvous", "scheme=jump&do=remove n0", "n=999&v=100&keys=100"],
+  storm: ["queue=100", "breaker=polly&run=60s"],
+};
+
+/** Lockable settings that have no form control in the default state. */
+const WITHOUT_CONTROL = {
+  multi_leader: ["a", "b", "gap"],
+  cap: ["each"],
+  placement: ["percent", "show"],
+  rebalancing: ["per", "shards", "split", "at"],
+  cache: ["typed", "places"],
+  membership: ["silence", "phi", "assume"],
+};
+
+/** Settings that are edited inside a sentence, as a query that shows the sentence. */
+const INLINE_SETTINGS = { balancing: "load=300", cache: "load=300&hits=90&db=400", queues: "load=300", storm: "work=40ms" };
+
+for (const id of LAB_IDS) {
+  test(`${id}: story, layout, presenter mode, export, accessibility, translation and embed`, async ({ page }) => {
+    test.slow();
+    const lab = labPage(page, id);
+    await test.step("opens by its URL", async () => {
+      await lab.open();
+      await lab.waitUntilLoaded();
+      await expectMetadata(page, labPath(id));
+      await expectToFit(page);
+      await expectNoAnimation(page);
+    });
+    await test.step("story by keyboard", () => checkStoryByKeyboard(lab));
+    await test.step("story on a phone", () =>
+      asPhone(page, async () => {
+        await lab.reopen();
+        await expectPhoneLayout(page);
+        await walkStory(lab, () => lab.story.next.click());
+      }));
+    await test.step("presenter mode", () => atSize(page, PROJECTORS[0].size, () => checkPresenterMode(lab)));
+    await test.step("all tabs fit small screens", () => checkAllTabsFit(lab));
+    if (id in PICTURES) await test.step("export", () => checkExport(lab));
+    await test.step("accessibility", () => expectNoViolations(page));
+    for (const query of OTHER_STATES[id] ?? []) await test.step(query, () => checkOtherState(lab, query));
+    await test.step("translation", () => checkTranslation(lab));
+    await test.step("embed", () => checkEmbed(lab));
+  });
+}
+
+// The steps above emulate a phone in a desktop browser. These run with real touch events and a mobile viewport.
+for (const id of CORE_LABS) {
+  test(`${id}: the story is followed by tapping`, { tag: "@phone-only" }, async ({ page }) => {
+    const lab = await openLab(page, id);
+    await lab.waitUntilLoaded();
+    await walkStory(lab, () => lab.story.next.tap());
+  });
+}
+
+/** Checks the layout of each step, and calls `advance` to leave it. */
+async function walkStory(lab, advance) {
+  const { page, story } = lab;
+  await expect(story.next).toBeVisible();
+  const count = await story.steps.count();
+  expect(count).toBeGreaterThan(2);
+  for (let step = 1; step <= count; step += 1) {
+    await expect(story.currentStep).toHaveText(String(step));
+    await Promise.all([
+      expect(story.caption).toBeInViewport({ ratio: 1 }),
+      expect(story.next).toBeInViewport({ ratio: 1 }),
+      expect(lab.stage).toBeInViewport({ ratio: 0.3 }),
+    ]);
+    if (await story.highlightsSetting()) await expect(lab.highlightedSettings.first()).toBeVisible();
+    expect(await smallLetters(page, lab.stageSelector, MIN_PICTURE_FONT), `step ${step}`).toEqual([]);
+    await advance(step);
+  }
+  // The last button opens a tab or starts live mode.
+  await expect(lab.tabs.selected.or(lab.live.region).first()).toBeInViewport();
+}
+
+async function checkStoryByKeyboard(lab) {
+  const { page, story } = lab;
+  await story.next.focus();
+  await walkStory(lab, async (step) => {
+    if (CORE_LABS.includes(lab.id)) expect(await violations(page, { within: story.selector }), `step ${step}`).toEqual([]);
+    const isQuestion = (await story.choices.count()) > 0;
+    await page.keyboard.press(isQuestion ? "1" : "Enter");
+    if (isQuestion) await expect(story.caption).toContainText(/✓ Right:|✗ Not quite:/);
+    await expect(page.locator(":focus")).toBeVisible();
+  });
+}
+
+async function checkPresenterMode(lab) {
+  const { page, story } = lab;
+  const { next, layoutProblems, backTo } = presenter(lab);
+  await lab.reopen("present=1");
+  await expect(next).toBeVisible();
+  const count = await story.steps.count();
+  expect(count).toBeGreaterThan(2);
+  const projectors = [...PROJECTORS];
+  for (let step = 1; step <= count; step += 1) {
+    await expect(story.currentStep).toHaveText(String(step));
+    for (const { size, minFontSize } of projectors) {
+      await page.setViewportSize(size);
+      const message = `step ${step} at ${size.width} px`;
+      await expect(lab.picture, message).toBeInViewport({ ratio: 0.9 });
+      await expect.poll(() => layoutProblems(minFontSize), { message }).toEqual([]);
+    }
+    // The next step starts at the current size, which halves the resizes.
+    projectors.reverse();
+    if (step < count) await page.keyboard.press("PageDown");
+  }
+  await backTo(count - 1);
+}
+
+async function checkAllTabsFit(lab) {
+  const { page } = lab;
+  await lab.reopen("seed=1");
+  await lab.tabs.showAll();
+  await expect(lab.tabs.panels.first()).toBeVisible();
+  await expect(page.getByRole("progressbar")).toHaveCount(0, { timeout: 30_000 });
+  for (const size of [FRAME, PHONE]) await atSize(page, size, () => expect(() => expectToFit(page)).toPass({ timeout: 5_000 }));
+}
+
+async function checkExport(lab) {
+  const { page, id } = lab;
+  for (const title of PICTURES[id]) {
+    const section = lab.region(title).or(lab.region(title.split(": ")[0]));
+    await expect(section.locator("svg").first()).toBeVisible({ timeout: 15_000 });
+  }
+  const { open, pictures, save } = imageDialog(lab);
+  await open();
+  const titles = await pictures.getByRole("option").allTextContents();
+  expect(titles).toEqual(expect.arrayContaining(PICTURES[id]));
+  for (const [index, title] of titles.entries()) {
+    await pictures.selectOption(String(index));
+    const { name, bytes } = await save("SVG");
+    const svg = await inspectSvg(page, bytes);
+    expect(svg).toMatchObject({ isWellFormed: true, pageAttributes: [] });
+    expect(svg.title).toContain(title);
+    expect(svg.tags.length, title).toBeGreaterThan(10);
+    expect(svg.tags).not.toContain("script");
+    expect(svg.tags).not.toContain("foreignObject");
+    const [, fingerprint] = /trace=2\.([0-9a-z]{7})/.exec(svg.links[0]);
+    expect(svg.text).toContain(`version 2 of the model, fingerprint of the run ${fingerprint}`);
+    expect(name).toMatch(new RegExp(`^faultline-[a-z0-9-]+-${fingerprint}\\.svg$`));
+    expect((await rasterise(page, bytes, "image/svg+xml")).colours, `${title} is drawn`).toBeGreaterThan(8);
+  }
+  await page.keyboard.press("Escape");
+
+  const settings = (await print(lab)).getByRole("table", { name: "Settings" });
+  const labels = await settings.getByRole("rowheader").allTextContents();
+  expect(labels.length).toBeGreaterThan(3);
+  expect(new Set(labels).size).toBe(labels.length);
+  expect(labels).not.toContain("Speed");
+  expect(labels).not.toContain("What to change");
+  await finishPrinting(lab);
+}
+
+async function checkOtherState(lab, query) {
+  const { page } = lab;
+  await lab.reopen(query);
+  await expectToFit(page);
+  // Salted keys are also checked on a desktop, in both themes.
+  if (lab.id === "placement") await expectNoViolations(page);
+  await asPhone(page, async () => {
+    await expectNoViolations(page);
+    await expectToFit(page);
+  });
+}
+
+async function checkTranslation(lab) {
+  await lab.tabs.showOne();
+  await lab.reopen();
+  await translatePage(lab.page);
+  const opening = async () => (await lab.story.text()).toUpperCase().slice(0, 40);
+  const first = await opening();
+  await lab.story.goTo(3);
+  await expect.poll(opening).not.toBe(first);
+  await expectToLeaveTranslatedPage(lab.page);
+}
+
+/** Checks that every setting the embed builder offers to lock is disabled, and every part it offers to hide exists. */
+async function checkEmbed(lab) {
+  const { page, id } = lab;
+  const settings = knobsOf(id, "key").map(([, key, label]) => ({ key, label }));
+  const inline = [...new URLSearchParams(INLINE_SETTINGS[id]).keys()];
+  await lab.open(`embed=1&lock=${settings.map(({ key }) => key)}`);
+  for (const { key, label } of settings) {
+    if (inline.includes(key) || WITHOUT_CONTROL[id]?.includes(key)) continue;
+    await lab.embed.expectLocked(label);
+  }
+
+  await lab.predictions.questions.first().waitFor({ state: "attached" });
+  // Two parts appear only on demand: the fault menu and the editor of a diagram's block.
+  if (await lab.faultMenuButton.count()) {
+    await lab.open("embed=1&at=1ms"); // The locks disable the menu.
+    await lab.faultMenuButton.click();
+  }
+  const block = page.getByRole("treeitem").last();
+  if (await block.count()) await block.click();
+  const parts = knobsOf(id, "part").map(([, name]) => name);
+  expect(parts.length).toBeGreaterThan(3);
+  for (const name of parts) await expect(lab.embed.part(name), name).toBeAttached();
+
+  if (inline.length === 0) return;
+  await lab.open(`embed=1&lock=${inline}&${INLINE_SETTINGS[id]}`);
+  for (const key of inline) await expect(lab.embed.inlineSetting(key), key).toBeDisabled();
+}

@@ -1,0 +1,116 @@
+// Image export and printing. every-lab.spec.js exports each picture of each lab.
+import jsQR from "jsqr";
+import { finishPrinting, imageDialog, inspectSvg, print, rasterise } from "../pages/export.js";
+import { labPage, openLabWithAllTabs } from "../pages/lab.js";
+import { expect, STILL, test } from "../support/faultline.js";
+import { violations } from "../support/look.js";
+
+test.use(STILL);
+
+/** Scans the QR code as it appears on screen. */
+async function decodeQrCode(page, svg) {
+  const address = `data:image/png;base64,${(await svg.screenshot()).toString("base64")}`;
+  const { dots, width } = await page.evaluate(async (address) => {
+    const image = new Image();
+    image.src = address;
+    await image.decode();
+    const canvas = document.createElement("canvas");
+    [canvas.width, canvas.height] = [3 * image.width, 3 * image.height];
+    const pen = canvas.getContext("2d");
+    pen.imageSmoothingEnabled = false;
+    pen.drawImage(image, 0, 0, canvas.width, canvas.height);
+    const { data, width } = pen.getImageData(0, 0, canvas.width, canvas.height);
+    const reds = data.filter((_, at) => at % 4 === 0);
+    return { dots: Array.from(reds, (red) => (red < 128 ? "#" : ".")).join(""), width };
+  }, address);
+  const pixels = [...dots].flatMap((dot) => (dot === "#" ? [0, 0, 0, 255] : [255, 255, 255, 255]));
+  return jsQR(Uint8ClampedArray.from(pixels), width, dots.length / width)?.data;
+}
+
+test("the image dialog works by keyboard, is accessible and returns the focus", async ({ page }) => {
+  const lab = await openLabWithAllTabs(page, "cap");
+  const { dialog, pictures } = imageDialog(lab);
+  await lab.share.saveImageButton.press("Enter");
+  await expect(pictures).toBeFocused();
+  await page.keyboard.press("ArrowDown");
+  await expect(dialog.getByRole("img")).toHaveAttribute("alt", /^CAP: CP\. CP\. At /);
+  expect(await violations(page, { within: "dialog" })).toEqual([]);
+  await page.keyboard.press("Escape");
+  await expect(dialog).toBeHidden();
+  await expect(lab.share.saveImageButton).toBeFocused();
+});
+
+test("a PNG has twice the resolution, and images are light unless the page's theme is chosen", async ({ page }) => {
+  await page.emulateMedia({ colorScheme: "dark" });
+  const images = imageDialog(await openLabWithAllTabs(page, "quorum"));
+  await images.open();
+  const [svg, png] = [await images.save("SVG"), await images.save("PNG")];
+  const small = await rasterise(page, svg.bytes, "image/svg+xml");
+  const large = await rasterise(page, png.bytes, "image/png");
+  expect([large.width, large.height]).toEqual([2 * small.width, 2 * small.height]);
+  expect(large.colours).toBeGreaterThan(20);
+  expect(svg.bytes.toString()).toContain('fill="rgb(246, 242, 231)"');
+  await images.dialog.getByLabel("as on the page").check();
+  expect((await images.save("SVG")).bytes.toString()).toContain('fill="rgb(31, 28, 25)"');
+  await expect(page.locator("html")).not.toHaveAttribute("data-theme", "light");
+});
+
+test("in a tall embed the dialog opens in view, and the image links to the full page", async ({ page, baseURL }) => {
+  await page.setContent(`<iframe src="${baseURL}labs/quorum/?embed=1&n=5&theme=dark" width="700" height="3000"></iframe>`);
+  const frame = page.frameLocator("iframe");
+  const lab = labPage(frame, "quorum");
+  await frame.locator("html[data-app=ready]").waitFor({ state: "attached" });
+  await lab.tabs.open("Share");
+  const images = imageDialog(lab);
+  await images.open();
+  await expect(images.dialog.getByRole("button", { name: "Save as SVG" })).toBeInViewport();
+  const [link] = (await inspectSvg(page, (await images.save("SVG")).bytes)).links;
+  expect(new URL(link).searchParams.get("n")).toBe("5");
+  expect(link).not.toContain("embed");
+});
+
+test("the browser's own print shows no buttons, and a missing export script is reported", async ({ page, complaints }) => {
+  complaints.allow(/picture-|ERR_FAILED/);
+  const lab = await openLabWithAllTabs(page, "quorum");
+  await lab.waitUntilLoaded();
+  await page.emulateMedia({ media: "print" });
+  await expect(lab.heading).toContainText("Quorums");
+  await expect(lab.heading).toBeVisible();
+  await expect(lab.picture).toBeVisible();
+  await expect(lab.setting("Copies of the data (N)")).toBeVisible();
+  await expect(page.getByText("Linearizable").first()).toBeVisible();
+  for (const button of [lab.playback.play, lab.share.copyLinkButton, lab.share.printButton]) {
+    await expect(button).toBeHidden();
+  }
+
+  await page.emulateMedia({ media: "screen" });
+  await page.route("**/picture-*.js", (route) => route.abort());
+  await lab.share.saveImageButton.click();
+  await expect(page.getByText("That did not work:")).toBeVisible();
+});
+
+test("the print sheet has the picture, the settings, the results and a QR code of the link", async ({ page }) => {
+  const lab = await openLabWithAllTabs(page, "quorum", "n=5&w=3&r=2&do=0 write c0 x=1;20 crash r1;30 read c1 x");
+  const sheet = await print(lab);
+  await expect(page.getByRole("banner")).toBeHidden();
+  await expect(sheet.getByRole("heading", { name: "Quorums" })).toBeVisible();
+  await expect(sheet.getByRole("figure").getByRole("img", { name: "Quorums. At " })).toBeVisible();
+  const settings = sheet.getByRole("table", { name: "Settings" });
+  for (const name of ["Copies of the data (N) 5", "Message latency 2 to 8 ms", /Steps as text.*20 crash r1/]) {
+    await expect(settings.getByRole("row", { name })).toBeVisible();
+  }
+  await expect(sheet.getByRole("table", { name: "Results" })).toContainText("Linearizable");
+  const link = await sheet.locator(".address").textContent();
+  expect(link).toMatch(/labs\/quorum\/\?n=5&w=3.*&trace=2\.[0-9a-z]{7}$/);
+  expect(await decodeQrCode(page, sheet.getByRole("img", { name: "QR code of the link" }))).toBe(link);
+  await finishPrinting(lab);
+  await expect(sheet).toHaveCount(0);
+  await expect(page.getByRole("heading", { level: 1, name: "Quorums" })).toBeVisible();
+
+  await test.step("a link that is too long for a QR code is printed without one", async () => {
+    await lab.reopen(`do=${Array.from({ length: 150 }, (_, time) => `${time} write c0 x=${time}`).join(";")}`);
+    await print(lab);
+    await expect(sheet).toContainText("The link is too long for a code that a phone could read.");
+    await expect(sheet.locator(".address")).toContainText("149+write+c0+x=149");
+  });
+});

@@ -1,24 +1,18 @@
 // axe finds nothing to complain about in the states that clicks lead to, in both themes and both widths. The pages as they
-// open: pages.spec.js.
-import { expect, lab, labLink, open, openDrawer, openWhole, ROUTES, serveAtRoot, STILL, test } from "../support/faultline.js";
+// open: pages.spec.js and every-lab.spec.js.
+import { availabilityLab as lab } from "../pages/availability.js";
+import { expect, labLink, open, serveAtRoot, STILL, test } from "../support/faultline.js";
 import { expectNoViolations, violations } from "../support/look.js";
+import { asPhone } from "../support/page-checks.js";
 
 test.use(STILL);
 
 function check(name, path, act = async () => {}) {
-  test(`axe is content with ${name}`, { tag: "@phone" }, async ({ page }) => {
+  test(`axe is content with ${name}`, async ({ page }) => {
     await open(page, path);
     await act(page);
     await expectNoViolations(page);
-  });
-}
-
-for (const route of ROUTES.filter((route) => route.startsWith("labs/"))) {
-  test(`axe is content with all that /${route} offers`, async ({ page }) => {
-    await openWhole(page, route);
-    await expect(page.locator(".drawer").first()).toBeVisible();
-    await expect(page.getByRole("progressbar")).toHaveCount(0, { timeout: 30_000 });
-    await expectNoViolations(page);
+    await asPhone(page, () => expectNoViolations(page));
   });
 }
 
@@ -58,15 +52,15 @@ check("the lab with a faulty link and a faulty text", "labs/availability/?beta=2
   await expect(page.getByRole("mark")).toHaveText("&");
 });
 check("the lab with a component selected and its value wrong", labLink("d=a 99% | b 99% > a"), async (page) => {
-  await openDrawer(page, "A simulated year");
+  await lab(page).tabs.open("A simulated year");
   await lab(page).block("b, 99 %").click();
   await lab(page).editor.getByLabel("Value").fill("often");
   await page.getByText("The first year as a table").click();
 });
 check("the lab after a prediction", "labs/availability/", async (page) => {
-  await openDrawer(page, "Predict first");
-  await page.getByRole("list", { name: "Your prediction" }).getByRole("button").first().click();
-  await expect(page.getByRole("button", { name: "Watch it happen" })).toBeVisible();
+  await lab(page).tabs.open("Predict first");
+  await lab(page).predictions.choices.first().click();
+  await expect(lab(page).predictions.watch).toBeVisible();
 });
 check("a card that is studied, and the end of the day", "study/?topic=reliability", async (page) => {
   await page.evaluate(() => localStorage.setItem("faultline.progress", "faultline-progress,2\nsettings,1,retention=90,new=0\ncard,at,rating,how,misconception,zone\n"));

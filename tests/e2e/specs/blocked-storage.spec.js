@@ -1,5 +1,8 @@
 // Where a browser keeps nothing (a page embedded in another site, strict settings) everything works, until one leaves.
-import { answeredOf, expect, follow, justStart, lab, open, test } from "../support/faultline.js";
+import { availabilityLab as lab } from "../pages/availability.js";
+import { answeredOf, expect, follow, justStart, open, STILL, test } from "../support/faultline.js";
+
+test.use(STILL);
 
 for (const [name, block, said] of [
   [

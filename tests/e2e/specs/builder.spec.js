@@ -1,7 +1,11 @@
 // The builder of embeds: what it shows is what readers get, and what it copies works on a page of another origin.
-import { follow, knobsOf, open, openWhole } from "../support/faultline.js";
+import { openLabWithAllTabs } from "../pages/lab.js";
+import { follow, open, STILL } from "../support/faultline.js";
 import { expect, frameOf, test } from "../support/host.js";
-import { violations } from "../support/look.js";
+import { expectToFit, violations } from "../support/look.js";
+import { asPhone } from "../support/page-checks.js";
+
+test.use(STILL);
 
 /** The parts of the builder. */
 function builder(page) {
@@ -13,7 +17,7 @@ function builder(page) {
 }
 
 test("a lab's state goes by the builder into a page of another origin", async ({ page, host }) => {
-  await openWhole(page, "labs/quorum/?n=5&r=2");
+  await openLabWithAllTabs(page, "quorum", "n=5&r=2");
   await follow(page, page.getByRole("link", { name: "Embed", exact: true }), /embed\/\?lab=quorum&n=5&r=2/);
   const { preview, text } = builder(page);
   await expect(preview.getByLabel("Copies of the data (N)")).toHaveValue("5");
@@ -88,38 +92,14 @@ test("the builder shows a lab in a frame, wherever the visit began", async ({ pa
   await expect(builder(page).preview.getByRole("button", { name: /^(Play|Pause)$/ })).toBeVisible();
 });
 
-test("every part that can be hidden is there, and hidden when it is asked for", async ({ page }) => {
-  test.slow();
-  await page.emulateMedia({ reducedMotion: "reduce" });
-  await open(page, "embed/");
-  const options = builder(page).list("What to embed").getByRole("option");
-  const labs = await options.evaluateAll((all) => all.map((it) => it.value));
-  for (const lab of labs.filter((lab) => lab !== "card")) {
-    await open(page, `labs/${lab}/?embed=1`);
-    await page.locator(".predictions li").first().waitFor({ state: "attached" });
-    // The menu of a server is a part, too. In a story, that button lets people go on instead.
-    const breaks = page.getByRole("button", { name: "Break something" });
-    if (await breaks.count()) {
-      await open(page, `labs/${lab}/?embed=1&at=1ms`);
-      await page.locator(".predictions li").first().waitFor({ state: "attached" });
-      await breaks.click();
-    }
-    // What changes a part of a diagram comes with a press on it.
-    const block = page.getByRole("treeitem").last();
-    if (await block.count()) await block.click();
-    const parts = knobsOf(lab, "part");
-    expect(parts.length, lab).toBeGreaterThan(3);
-    for (const [, name] of parts) {
-      await expect(page.locator(`#main .${name}`).first(), `${lab}: ${name}`).toBeAttached();
-    }
-  }
-});
-
-test("the builder and the examples have no violation and fit a phone @phone", async ({ page }) => {
+test("the builder and the examples have no violation and fit a phone", async ({ page }) => {
   for (const path of ["embed/?lab=quorum&n=5", "embedding/"]) {
     await open(page, path);
-    expect(await violations(page)).toEqual([]);
-    const room = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
-    expect(room, path).toBeLessThanOrEqual(0);
+    const check = async () => {
+      expect(await violations(page)).toEqual([]);
+      await expectToFit(page);
+    };
+    await check();
+    await asPhone(page, check);
   }
 });

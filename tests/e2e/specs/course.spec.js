@@ -1,9 +1,12 @@
 // Course packages in a course system, with scorm-again as the runtime in the page above. cmi5.spec.js is about cmi5.
-import { expect, test } from "../support/faultline.js";
+import { expect, STILL, test } from "../support/faultline.js";
 import { expectToFit } from "../support/look.js";
 import * as course from "../support/course.js";
 import { MOODLE, ONLY_REQUIRED } from "../support/systems.js";
 import { violations } from "../support/look.js";
+import { asPhone } from "../support/page-checks.js";
+
+test.use(STILL);
 
 const { answer, courseOf, interactions, kept, openInSystem, tell, unpack, value, VERSIONS, withoutSite } = course;
 
@@ -389,17 +392,21 @@ test.describe("the shell", () => {
     await expect(page.getByRole("button", { name: "Next", exact: true })).toBeFocused();
   });
 
-  for (const colorScheme of ["light", "dark"]) {
-    test(`nothing stands in the way of anybody, ${colorScheme} @phone`, async ({ page }) => {
-      await page.emulateMedia({ colorScheme });
-      await withoutSite(page);
-      await page.goto(`${unpacked.url}${TOPIC}.html`);
-      await page.getByRole("button", { name: /^Cards/ }).click();
-      await expect(page.getByText(`Card 1 of ${cards.length}`)).toBeVisible();
-      expect(await violations(page)).toEqual([]);
-      await expectToFit(page);
-    });
-  }
+  test("the shell is accessible and fits, in both themes and on a phone", async ({ page }) => {
+    await withoutSite(page);
+    await page.goto(`${unpacked.url}${TOPIC}.html`);
+    await page.getByRole("button", { name: /^Cards/ }).click();
+    await expect(page.getByText(`Card 1 of ${cards.length}`)).toBeVisible();
+    const check = async () => {
+      for (const colorScheme of ["light", "dark"]) {
+        await page.emulateMedia({ colorScheme });
+        expect(await violations(page), colorScheme).toEqual([]);
+        await expectToFit(page);
+      }
+    };
+    await check();
+    await asPhone(page, check);
+  });
 });
 
 test.describe("with the pages of the site", () => {

@@ -37,7 +37,7 @@ async function openDeck(page) {
   await expect(page.getByText("“Week 3” opened: 2 cards. One thing could not be used as it stands.")).toBeVisible();
 }
 
-test("a file is opened card by card, and a fault is named with its place and fix", async ({ page }) => {
+test("a TOML file is imported with its error located, and its cards reach exams and exports", async ({ page }) => {
   const requests = [];
   await open(page, "deck/");
   page.on("request", (request) => requests.push(request.method()));
@@ -46,6 +46,18 @@ test("a file is opened card by card, and a fault is named with its place and fix
   await expect(fault).toContainText("a text stands in quotes on one line");
   await expect(page.getByRole("region", { name: "Week 3" })).toContainText("2 cards");
   expect(requests.filter((method) => method !== "GET")).toEqual([]);
+
+  await test.step("its cards are asked in an exam and taken along by teachers", async () => {
+    await open(page, "exam/?n=5&topics=own-week-3");
+    await expect(page.getByText("1 questions in 20 min: these topics have no more.")).toBeVisible();
+    await page.getByRole("button", { name: "Begin" }).click();
+    await expect(page.getByRole("heading", { name: "What does a time-out tell?" })).toBeVisible();
+    await open(page, "teachers/?topics=own-week-3");
+    await expect(page.getByText("2 cards chosen.")).toBeVisible();
+    const download = page.waitForEvent("download");
+    await page.getByRole("button", { name: "GIFT" }).click();
+    expect(readFileSync(await (await download).path(), "utf8")).toContain("The answer may be lost.");
+  });
 });
 
 test("its cards are studied, and what is known of them survives a new file", async ({ page }) => {
@@ -69,7 +81,7 @@ test("its cards are studied, and what is known of them survives a new file", asy
   await expect(page.getByRole("listitem").filter({ hasText: "generals" })).toContainText("known");
 });
 
-test("a table opens, is saved as TOML and CSV, and removed", async ({ page }) => {
+test("CSV files and pasted cells are imported, exported, replaced and removed", async ({ page }) => {
   await open(page, "deck/");
   await give(page, "Quiz 1.csv", "question;answer;wrong 1\nIs it?;Yes;No\n;no question;\n");
   await expect(page.getByText("“Quiz 1” opened: 1 card.")).toBeVisible();
@@ -86,9 +98,44 @@ test("a table opens, is saved as TOML and CSV, and removed", async ({ page }) =>
   await deck.getByRole("button", { name: "Remove" }).click();
   await deck.getByRole("button", { name: "Yes, remove it" }).click();
   await expect(page.getByText("There is no deck of yours in this browser yet.")).toBeVisible();
+
+  await test.step("a word that is mended, or an accent that a Mac writes apart, makes no card new", async () => {
+    const table = "question,answer,wrong 1\nWas heißt das für Ben?,Er wartet,Er liest\nWarum?,Darum,Nie\n";
+    await give(page, "de.csv", table);
+    await give(page, "de.csv", table.normalize("NFD"));
+    await expect(page.getByText("“de” replaced, with what you know of its cards: 2 cards.", { exact: true })).toBeVisible();
+    const ids = () => page.evaluate(() => localStorage.getItem("faultline.decks").match(/q-\w+(?=,)/g));
+    const before = await ids();
+    await give(page, "de.csv", table.replace("heißt", "bedeutet").concat("Wer?,Ana,Ben\n"));
+    await page.getByRole("button", { name: "Replace it" }).click();
+    await expect(page.getByText("“de” replaced, with what you know of its cards: 3 cards. 1 is new to you.")).toBeVisible();
+    expect((await ids()).slice(0, 2)).toEqual(before);
+  });
+
+  await test.step("somebody else's deck of the same name does not replace one's own", async () => {
+    await give(page, "quiz.csv", "question,answer\nMine?,Yes\n");
+    await give(page, "quiz.csv", "question,answer\nTheirs?,Yes\nReally?,Yes\n");
+    await page.getByRole("button", { name: "Keep both" }).click();
+    await expect(page.getByRole("region", { name: "quiz", exact: true })).toContainText("1 card");
+    await expect(page.getByRole("region", { name: "quiz (2)" })).toContainText("2 cards");
+  });
+
+  await test.step("cells copied from a spreadsheet are pasted as a deck, and a text with a fault stays to be mended", async () => {
+    const text = page.getByLabel("Or paste cards");
+    await text.fill("question\tanswer\nIs it?\tYes\nWhy?\t");
+    await page.getByLabel("Name of the deck").fill("Chapter 2.1");
+    await page.getByRole("button", { name: "Add the deck" }).click();
+    await expect(page.getByText("“Chapter 2.1” opened: 1 card. One thing could not be used as it stands.")).toBeVisible();
+    await expect(page.getByRole("row", { name: /^3:1/ })).toContainText("it has no answer; write one");
+    await text.fill("question\tanswer\nIs it?\tYes\nWhy?\tSo");
+    await page.getByRole("button", { name: "Add the deck" }).click();
+    await page.getByRole("button", { name: "Replace it" }).click();
+    await expect(page.getByRole("region", { name: "Chapter 2.1" })).toContainText("2 cards");
+    await expect(text).toHaveValue("");
+  });
 });
 
-test("the first sheet of a workbook is a deck, with its cells as the spreadsheet shows them", async ({ page }) => {
+test("workbooks and the templates are imported", async ({ page }) => {
   await open(page, "deck/");
   await page.getByLabel("Open a file").setInputFiles(saved("quiz.xlsx"));
   await expect(page.getByText("“quiz” opened: 3 cards.")).toBeVisible();
@@ -99,52 +146,23 @@ test("the first sheet of a workbook is a deck, with its cells as the spreadsheet
   // An archive that is no workbook.
   await give(page, "other.xlsx", "PK\x03\x04 and nothing more");
   await expect(page.getByText("other.xlsx was not opened. This is a workbook or another packed file.")).toBeVisible();
-});
 
-test("the cards of a workbook are found behind its notes, with numbers as they are", async ({ page }) => {
-  await open(page, "deck/");
-  await page.getByLabel("Open a file").setInputFiles(saved("sheets.xlsx"));
-  await expect(page.getByText("“sheets” opened: 2 cards.")).toBeVisible();
-  await expect(page.getByText("Sheets without a column question were left out: “Read me”.")).toBeVisible();
-  expect(await page.evaluate(() => localStorage.getItem("faultline.decks"))).toContain("on Friday?,12500,count");
-});
+  await test.step("the cards of a workbook are found behind its notes, with numbers as they are", async () => {
+    await page.getByLabel("Open a file").setInputFiles(saved("sheets.xlsx"));
+    await expect(page.getByText("“sheets” opened: 2 cards.")).toBeVisible();
+    await expect(page.getByText("Sheets without a column question were left out: “Read me”.")).toBeVisible();
+    expect(await page.evaluate(() => localStorage.getItem("faultline.decks"))).toContain("on Friday?,12500,count");
+  });
 
-test("a word that is mended, or an accent that a Mac writes apart, makes no card new", async ({ page }) => {
-  await open(page, "deck/");
-  const table = "question,answer,wrong 1\nWas heißt das für Ben?,Er wartet,Er liest\nWarum?,Darum,Nie\n";
-  await give(page, "de.csv", table);
-  await give(page, "de.csv", table.normalize("NFD"));
-  await expect(page.getByText("“de” replaced, with what you know of its cards: 2 cards.", { exact: true })).toBeVisible();
-  const ids = () => page.evaluate(() => localStorage.getItem("faultline.decks").match(/q-\w+(?=,)/g));
-  const before = await ids();
-  await give(page, "de.csv", table.replace("heißt", "bedeutet").concat("Wer?,Ana,Ben\n"));
-  await page.getByRole("button", { name: "Replace it" }).click();
-  await expect(page.getByText("“de” replaced, with what you know of its cards: 3 cards. 1 is new to you.")).toBeVisible();
-  expect((await ids()).slice(0, 2)).toEqual(before);
-});
-
-test("somebody else's deck of the same name does not replace one's own", async ({ page }) => {
-  await open(page, "deck/");
-  await give(page, "quiz.csv", "question,answer\nMine?,Yes\n");
-  await give(page, "quiz.csv", "question,answer\nTheirs?,Yes\nReally?,Yes\n");
-  await page.getByRole("button", { name: "Keep both" }).click();
-  await expect(page.getByRole("region", { name: "quiz", exact: true })).toContainText("1 card");
-  await expect(page.getByRole("region", { name: "quiz (2)" })).toContainText("2 cards");
-});
-
-test("cells copied from a spreadsheet are pasted as a deck, and a text with a fault stays to be mended", async ({ page }) => {
-  await open(page, "deck/");
-  const text = page.getByLabel("Or paste cards");
-  await text.fill("question\tanswer\nIs it?\tYes\nWhy?\t");
-  await page.getByLabel("Name of the deck").fill("Chapter 2.1");
-  await page.getByRole("button", { name: "Add the deck" }).click();
-  await expect(page.getByText("“Chapter 2.1” opened: 1 card. One thing could not be used as it stands.")).toBeVisible();
-  await expect(page.getByRole("row", { name: /^3:1/ })).toContainText("it has no answer; write one");
-  await text.fill("question\tanswer\nIs it?\tYes\nWhy?\tSo");
-  await page.getByRole("button", { name: "Add the deck" }).click();
-  await page.getByRole("button", { name: "Replace it" }).click();
-  await expect(page.getByRole("region", { name: "Chapter 2.1" })).toContainText("2 cards");
-  await expect(text).toHaveValue("");
+  await test.step("the templates open without a fault", async () => {
+    for (const name of ["A template in TOML", "A template in CSV", "Save them as TOML"]) {
+      const download = page.waitForEvent("download");
+      await page.getByRole("button", { name }).click();
+      const saved = await download;
+      await give(page, saved.suggestedFilename(), readFileSync(await saved.path(), "utf8"));
+      await expect(page.getByText(/(opened|replaced, with what you know of its cards): \d+ cards\.$/)).toBeVisible();
+    }
+  });
 });
 
 /** The fields of a card in the editor. */
@@ -206,19 +224,6 @@ test("two tabs change one deck, and no text is lost", async ({ page, context }) 
   }
 });
 
-test("its cards are asked in an exam and taken along by teachers", async ({ page }) => {
-  await openDeck(page);
-  await open(page, "exam/?n=5&topics=own-week-3");
-  await expect(page.getByText("1 questions in 20 min: these topics have no more.")).toBeVisible();
-  await page.getByRole("button", { name: "Begin" }).click();
-  await expect(page.getByRole("heading", { name: "What does a time-out tell?" })).toBeVisible();
-  await open(page, "teachers/?topics=own-week-3");
-  await expect(page.getByText("2 cards chosen.")).toBeVisible();
-  const download = page.waitForEvent("download");
-  await page.getByRole("button", { name: "GIFT" }).click();
-  expect(readFileSync(await (await download).path(), "utf8")).toContain("The answer may be lost.");
-});
-
 test("where storage is full the deck lasts for the visit, and the page says so", async ({ page }) => {
   await open(page, "deck/");
   await page.evaluate(() => {
@@ -236,15 +241,4 @@ test("where storage is full the deck lasts for the visit, and the page says so",
 test("a deck that is not here is explained", async ({ page }) => {
   await open(page, "cards/?deck=week-9");
   await expect(page.getByText("This browser has no such deck.")).toBeVisible();
-});
-
-test("the templates open without a fault", async ({ page }) => {
-  await open(page, "deck/");
-  for (const name of ["A template in TOML", "A template in CSV", "Save them as TOML"]) {
-    const download = page.waitForEvent("download");
-    await page.getByRole("button", { name }).click();
-    const saved = await download;
-    await give(page, saved.suggestedFilename(), readFileSync(await saved.path(), "utf8"));
-    await expect(page.getByText(/(opened|replaced, with what you know of its cards): \d+ cards\.$/)).toBeVisible();
-  }
 });

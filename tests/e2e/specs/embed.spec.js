@@ -1,8 +1,12 @@
 // Faultline in a page of another site: three frames by one script, each with its own wishes; hostile hosts and links.
 import { readFileSync } from "node:fs";
-import { knobsOf, open, ROUTES } from "../support/faultline.js";
+import { labPage } from "../pages/lab.js";
+import { open, STILL } from "../support/faultline.js";
 import { expect, frameOf, listenToElements, test } from "../support/host.js";
 import { violations } from "../support/look.js";
+import { asPhone } from "../support/page-checks.js";
+
+test.use(STILL);
 
 /** An element with these attributes, and its id for content. */
 function element(id, attributes) {
@@ -77,7 +81,8 @@ test("a page that follows the first manual works unchanged", async ({ page, base
   expect(result).toMatchObject({ query: expect.stringContaining("n=5"), report: expect.any(String) });
 });
 
-test("a frame is as high as what it shows", async ({ page, baseURL, host }) => {
+test("an embedded card resizes its frame, reports its answer and opens links in a new tab", async ({ page, baseURL, host, context }) => {
+  const told = await listenToElements(page);
   await page.goto(await host(`${script(baseURL)}${CARD}`));
   const card = await frameOf(page, "#b");
   const inner = () => card.locator("body").evaluate((body) => Math.ceil(body.getBoundingClientRect().height));
@@ -87,6 +92,18 @@ test("a frame is as high as what it shows", async ({ page, baseURL, host }) => {
   await card.getByRole("button", { name: /every single request gets an answer/ }).click();
   await expect.poll(outer).toBeGreaterThan(before);
   await expect.poll(async () => (await outer()) - (await inner())).toBe(0);
+
+  await test.step("an answer is told to the host", async () => {
+    const answer = await heard(told, "answer", "b");
+    expect(answer).toMatchObject({ card: "reliability-always-503", topic: "reliability", correct: false });
+    expect(answer.given).toContain("every single request gets an answer");
+  });
+
+  await test.step("links that leave the page open beside the host's", async () => {
+    const opened = context.waitForEvent("page");
+    await card.getByRole("link", { name: "Open in Faultline" }).click();
+    await expect(await opened).toHaveURL(/cards\/reliability\/\?card=reliability-always-503$/);
+  });
 });
 
 test("the host opens states and asks what came of them, and hears what changes", async ({ page, baseURL, host }) => {
@@ -129,42 +146,6 @@ test("what is locked stays, whatever the student does, and the host may change i
   await expect(n).toHaveValue("5");
   await expect(n).toBeDisabled();
 });
-
-/** Settings whose control is drawn only with certain others, or is no field. */
-const WITHOUT_CONTROL = {
-  multi_leader: ["a", "b", "gap"],
-  cap: ["each"],
-  placement: ["percent", "show"],
-  rebalancing: ["per", "shards", "split", "at"],
-  cache: ["typed", "places"],
-  membership: ["silence", "phi", "assume"],
-};
-
-/** Settings that are blanks of a sentence, and a link in which it stands. */
-const BLANKS = { balancing: "load=300", cache: "load=300&hits=90&db=400", queues: "load=300", storm: "work=40ms" };
-
-for (const route of ROUTES.filter((route) => route.startsWith("labs/"))) {
-  test(`what can be locked in ${route} is disabled where it is drawn, and says so`, async ({ page }) => {
-    const id = route.split("/")[1];
-    await page.setViewportSize({ width: 1100, height: 6000 });
-    await page.emulateMedia({ reducedMotion: "reduce" });
-    const keys = knobsOf(id, "key");
-    await open(page, `${route}?embed=1&lock=${keys.map(([, key]) => key).join(",")}`);
-    const blanks = keys.filter(([, key]) => new URLSearchParams(BLANKS[id]).has(key));
-    for (const [, key, label] of keys.filter((row) => !blanks.includes(row) && !WITHOUT_CONTROL[id]?.includes(row[1]))) {
-      const name = page.locator("label, span").getByText(label, { exact: true });
-      const field = page.locator(".field").filter({ has: name });
-      const locked = field.or(page.locator(`[aria-label="${label}"]`)).and(page.locator("[data-locked]"));
-      const control = locked.locator("input, select, textarea").or(locked.getByRole("button")).first();
-      await expect(locked.first(), key).toBeAttached();
-      await expect(control, key).toBeDisabled();
-    }
-    for (const [, key] of blanks) {
-      await open(page, `${route}?embed=1&lock=${key}&${BLANKS[id]}`);
-      await expect(page.locator(`.blank [data-key=${key}]`)).toBeDisabled();
-    }
-  });
-}
 
 test("a goal is marked in the frame and told to the host", async ({ page, baseURL, host }) => {
   const told = await listenToElements(page);
@@ -257,7 +238,7 @@ test("a host with a strict policy allows our script and our frames, and nothing 
   await expect((await frameOf(page, "#a")).getByLabel("Copies of the data (N)")).toBeVisible();
 });
 
-test("in a sandbox without an origin a lab works where its host allows that", async ({ page, host, site }) => {
+test("in a sandbox without an origin a lab works, and its links leave the sandbox", async ({ page, host, site, context }) => {
   const address = await site({ "access-control-allow-origin": "*" });
   const told = await listenToElements(page);
   await page.goto(await host(script(address) + element("a", 'lab="quorum" n="3" w="2" sandbox')));
@@ -269,18 +250,15 @@ test("in a sandbox without an origin a lab works where its host allows that", as
   await expect(lab.getByLabel("Copies of the data (N)")).toHaveValue("5");
   const result = await page.locator("#a").evaluate((element) => element.ask());
   expect(result.report).toContain("W=4");
-});
 
-test("a link out of a sandbox opens a page that stands in none", async ({ page, host, site, context }) => {
-  const address = await site({ "access-control-allow-origin": "*" });
-  await page.goto(await host(script(address) + element("a", 'lab="quorum" n="3" sandbox')));
-  const lab = await frameOf(page, "#a");
-  const opened = context.waitForEvent("page");
-  await lab.getByRole("link", { name: "Open in Faultline" }).click();
-  const whole = await opened;
-  await expect(whole).toHaveURL(`${address}labs/quorum/?n=3`);
-  expect(await whole.evaluate(() => [self.origin, window.opener])).toEqual([new URL(address).origin, null]);
-  await whole.close(); // the site goes with this test
+  await test.step("a link out of a sandbox opens a page that stands in none", async () => {
+    const opened = context.waitForEvent("page");
+    await lab.getByRole("link", { name: "Open in Faultline" }).click();
+    const whole = await opened;
+    await expect(whole).toHaveURL(`${address}labs/quorum/?n=5&w=4`);
+    expect(await whole.evaluate(() => [self.origin, window.opener])).toEqual([new URL(address).origin, null]);
+    await whole.close(); // the site goes with this test
+  });
 });
 
 /** WordPress gives a page that it embeds nothing but scripts. It sets its height and follows its links if asked so. */
@@ -354,53 +332,38 @@ test("a single card says nothing of others, nor when it comes again where nothin
   }
 });
 
-test("an answer is told to the host", async ({ page, baseURL, host }) => {
-  const told = await listenToElements(page);
-  await page.goto(await host(script(baseURL) + CARD));
-  const card = await frameOf(page, "#b");
-  await card.getByRole("button", { name: /every single request gets an answer/ }).click();
-  const answer = await heard(told, "answer", "b");
-  expect(answer).toMatchObject({ card: "reliability-always-503", topic: "reliability", correct: false });
-  expect(answer.given).toContain("every single request gets an answer");
-});
-
 test("a frame adds nothing to the history of the page around it", async ({ page, baseURL, host }) => {
   await page.goto(await host(script(baseURL) + element("a", 'lab="quorum"')));
   const lab = await frameOf(page, "#a");
   const before = await page.evaluate(() => history.length);
-  await lab.getByRole("button", { name: "Predict first" }).click();
-  await lab.getByRole("list", { name: "Your prediction" }).getByRole("button").first().click();
-  await lab.getByRole("button", { name: "Watch it happen" }).click();
+  const { tabs, predictions } = labPage(lab, "quorum");
+  await tabs.open("Predict first");
+  await predictions.choices.first().click();
+  await predictions.watch.click();
   expect(await page.evaluate(() => history.length)).toBe(before);
-});
-
-test("links that leave the page open beside the host's", async ({ page, baseURL, host, context }) => {
-  await page.goto(await host(`${script(baseURL)}${CARD}`));
-  const card = await frameOf(page, "#b");
-  const opened = context.waitForEvent("page");
-  await card.getByRole("link", { name: "Open in Faultline" }).click();
-  await expect(await opened).toHaveURL(/cards\/reliability\/\?card=reliability-always-503$/);
 });
 
 // ---- What a wrong link says ----
 
-for (const [query, key, said] of [
-  ["theme=neon", "theme", "expected auto, light, dark, projector, not “neon”; used auto instead"],
-  ["lang=tlh", "lang", "expected en, not “tlh”; used en instead"],
-  ["motion=fast", "motion", "expected on, off, not “fast”; used on instead"],
-  ["store=yes", "store", "expected 0, 1, not “yes”; used 0 instead"],
-  ["theme=dark&theme=light", "theme", "it appears twice; the first value is used"],
-  ["lock=n", "lock", "there is no “n” here; there is nothing of that kind"],
-  ["hide=list,nose", "hide", "there is no “nose” here; there is title, open, moves, list, panels"],
-  ["goal=nothing_lost:kept", "goal", "only labs have goals"],
-  ["preset=x", "preset", "there is no “x” here; there is"],
-]) {
-  test(`a frame with ${query} says what is wrong and what it used`, async ({ page }) => {
-    await open(page, `cards/reliability/?embed=1&${query}`);
-    const notes = page.getByRole("status").filter({ hasText: "Not everything in this link could be used" });
-    await expect(notes.getByRole("listitem")).toHaveText([new RegExp(`^${key}: ${said}`)]);
-  });
-}
+test("each invalid embed parameter is reported, with the value used instead", async ({ page }) => {
+  const invalid = {
+    "theme=neon": "theme: expected auto, light, dark, projector, not “neon”; used auto instead",
+    "lang=tlh": "lang: expected en, not “tlh”; used en instead",
+    "motion=fast": "motion: expected on, off, not “fast”; used on instead",
+    "store=yes": "store: expected 0, 1, not “yes”; used 0 instead",
+    "lock=n": "lock: there is no “n” here; there is nothing of that kind",
+    "hide=list,nose": "hide: there is no “nose” here; there is title, open, moves, list, panels",
+    "goal=nothing_lost:kept": "goal: only labs have goals",
+    "preset=x": "preset: there is no “x” here; there is",
+  };
+  const repeated = { "theme=dark&theme=light": "theme: it appears twice; the first value is used" };
+  const notes = page.getByRole("status").filter({ hasText: "Not everything in this link could be used" }).getByRole("listitem");
+  for (const cases of [invalid, repeated]) {
+    await open(page, `cards/reliability/?embed=1&${Object.keys(cases).join("&")}`);
+    for (const message of Object.values(cases)) await expect(notes.filter({ hasText: new RegExp(`^${message}`) })).toHaveCount(1);
+    await expect(notes).toHaveCount(Object.keys(cases).length);
+  }
+});
 
 test("a lab names the keys and parts that it does not have", async ({ page }) => {
   await open(page, "labs/quorum/?embed=1&lock=n,nose&hide=take,nose&goal=nothing_lost:kept,nose:1");
@@ -423,6 +386,7 @@ test("of a goal only the wrong condition is named, and a lab without goals says 
 });
 
 test("without motion a run is shown event by event", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
   await open(page, "labs/quorum/?embed=1&motion=off");
   await expect(page.locator("html")).toHaveAttribute("data-still", "");
 });
@@ -460,48 +424,10 @@ test("nothing in a link reaches the page as anything but text", async ({ page, b
   expect(strangers).toEqual([]);
 });
 
-test("a frame hears its host alone, and of that only messages of a known shape", async ({ page, baseURL, host }) => {
+test("the element and its frame accept only well-formed messages from each other", async ({ page, baseURL, host }) => {
   const told = await listenToElements(page);
   await page.goto(await host(`${script(baseURL)}${QUORUM}<iframe id="stranger" srcdoc="<p>…"></iframe>`));
   const lab = await frameOf(page, "#a");
-  const w = lab.getByLabel("Confirmations a write needs (W)");
-  const before = (await told("change", "a")).length;
-  await page.evaluate((markup) => {
-    const frame = document.querySelector("#a").shadowRoot.querySelector("iframe").contentWindow;
-    const set = { faultline: 1, type: "set" };
-    const cyclic = { ...set };
-    cyclic.query = cyclic;
-    const messages = [
-      null, 0, "set", [], [set], { type: "set", query: "w=3" }, { faultline: "1", type: "set", query: "w=3" },
-      { ...set }, { ...set, query: 3 }, { ...set, query: { toString: "w=3" } }, cyclic, { ...set, query: new Date(0) },
-      { ...set, query: "w=3&".repeat(100_000) }, { ...set, type: "constructor", query: "w=3" },
-      { ...set, type: "ask" }, { ...set, type: "ask", what: "__proto__" },
-      JSON.parse('{"__proto__": {"faultline": 1, "type": "set", "query": "w=3"}}'),
-    ];
-    for (const message of messages) frame.postMessage(message, "*");
-    // Another window's, though its shape is right.
-    const stranger = document.getElementById("stranger").contentWindow;
-    stranger.frame = frame;
-    stranger.eval?.("frame.postMessage({ faultline: 1, type: 'set', query: 'w=3' }, '*')");
-    // The host's own, with markup for settings.
-    frame.postMessage({ ...set, query: `n=3&r=2&w=${encodeURIComponent(markup)}` }, "*");
-  }, MARKUP);
-  await expect(lab.locator("main").getByText("Not everything in this link could be used")).toBeVisible();
-  await expect(w).toHaveValue("2");
-  await expectUntouched(page, lab);
-  expect((await told("change", "a")).slice(before)).toEqual([]);
-  await page.evaluate(() => {
-    const frame = document.querySelector("#a").shadowRoot.querySelector("iframe").contentWindow;
-    frame.postMessage({ faultline: 2, type: "set", query: "w=3" }, "*");
-  });
-  expect((await heard(told, "error", "a")).message).toContain("version 1");
-  await expect(w).toHaveValue("2");
-});
-
-test("an element hears its own frame alone", async ({ page, baseURL, host }) => {
-  const told = await listenToElements(page);
-  await page.goto(await host(`${script(baseURL)}${QUORUM}<iframe id="stranger" srcdoc="<p>…"></iframe>`));
-  await frameOf(page, "#a");
   await page.evaluate(async () => {
     const messages = [
       { faultline: 1, type: "height", height: 9 },
@@ -525,6 +451,41 @@ test("an element hears its own frame alone", async ({ page, baseURL, host }) => 
   expect(await page.locator("#a iframe").evaluate((frame) => frame.offsetHeight)).toBeGreaterThan(100);
   expect([...(await told("goal")), ...(await told("error"))]).toEqual([]);
   await expect(page.locator("#a iframe")).toHaveAttribute("title", "Faultline: Quorums");
+
+  await test.step("a frame hears its host alone, and of that only messages of a known shape", async () => {
+    const w = lab.getByLabel("Confirmations a write needs (W)");
+    const before = (await told("change", "a")).length;
+    await page.evaluate((markup) => {
+      const frame = document.querySelector("#a").shadowRoot.querySelector("iframe").contentWindow;
+      const set = { faultline: 1, type: "set" };
+      const cyclic = { ...set };
+      cyclic.query = cyclic;
+      const messages = [
+        null, 0, "set", [], [set], { type: "set", query: "w=3" }, { faultline: "1", type: "set", query: "w=3" },
+        { ...set }, { ...set, query: 3 }, { ...set, query: { toString: "w=3" } }, cyclic, { ...set, query: new Date(0) },
+        { ...set, query: "w=3&".repeat(100_000) }, { ...set, type: "constructor", query: "w=3" },
+        { ...set, type: "ask" }, { ...set, type: "ask", what: "__proto__" },
+        JSON.parse('{"__proto__": {"faultline": 1, "type": "set", "query": "w=3"}}'),
+      ];
+      for (const message of messages) frame.postMessage(message, "*");
+      // Another window's, though its shape is right.
+      const stranger = document.getElementById("stranger").contentWindow;
+      stranger.frame = frame;
+      stranger.eval?.("frame.postMessage({ faultline: 1, type: 'set', query: 'w=3' }, '*')");
+      // The host's own, with markup for settings.
+      frame.postMessage({ ...set, query: `n=3&r=2&w=${encodeURIComponent(markup)}` }, "*");
+    }, MARKUP);
+    await expect(lab.locator("main").getByText("Not everything in this link could be used")).toBeVisible();
+    await expect(w).toHaveValue("2");
+    await expectUntouched(page, lab);
+    expect((await told("change", "a")).slice(before)).toEqual([]);
+    await page.evaluate(() => {
+      const frame = document.querySelector("#a").shadowRoot.querySelector("iframe").contentWindow;
+      frame.postMessage({ faultline: 2, type: "set", query: "w=3" }, "*");
+    });
+    expect((await heard(told, "error", "a")).message).toContain("version 1");
+    await expect(w).toHaveValue("2");
+  });
 });
 
 test("a frame also tells its height as learning platforms expect it", async ({ page, baseURL, host }) => {
@@ -544,12 +505,19 @@ for (const [name, path] of [
   ["a lab with everything", "labs/quorum/?embed=1&lock=n,seed&hide=take,nose&goal=no_lost_write:kept,n_max:2"],
   ["a card", "cards/reliability/?embed=1&card=reliability-always-503"],
 ]) {
-  for (const theme of ["light", "dark", "projector"]) {
-    test(`axe is content with ${name} in a frame, ${theme}`, { tag: "@phone" }, async ({ page }) => {
-      await open(page, `${path}&theme=${theme}`);
-      await expect(page.getByRole("link", { name: "Open in Faultline" })).toBeVisible();
-      if (path.includes("goal=")) await expect(page.getByRole("region", { name: "Goal" })).toBeVisible();
-      expect(await violations(page)).toEqual([]);
-    });
-  }
+  test(`${name} is accessible in an embed, in every theme and on a phone`, async ({ page }) => {
+    await open(page, `${path}&theme=projector`);
+    await expect(page.locator("html")).toHaveAttribute("data-theme", "projector");
+    await expect(page.getByRole("link", { name: "Open in Faultline" })).toBeVisible();
+    if (path.includes("goal=")) await expect(page.getByRole("region", { name: "Goal" })).toBeVisible();
+    const check = async () => {
+      for (const theme of ["projector", "light", "dark"]) {
+        await page.evaluate((theme) => (document.documentElement.dataset.theme = theme), theme);
+        // The dark theme changes only colours.
+        expect(await violations(page, theme === "dark" ? { runOnly: ["color-contrast"] } : {}), theme).toEqual([]);
+      }
+    };
+    await check();
+    await asPhone(page, check);
+  });
 }

@@ -123,7 +123,7 @@ test("the keys choose and lead on, and a step can be dragged", async ({ page }) 
   }
 });
 
-test("nothing is marked before the end, and a reload loses nothing", async ({ page }) => {
+test("nothing is marked before the end, and neither a reload nor another link loses an answer", async ({ page }) => {
   await begin(page);
   await answer(page);
   await expect(page.getByText("1 of 4 answered")).toBeVisible();
@@ -139,9 +139,16 @@ test("nothing is marked before the end, and a reload loses nothing", async ({ pa
     "aria-current",
     "step",
   );
+
+  await test.step("an exam under way is not lost by opening another link", async () => {
+    await open(page, "exam/?seed=8&n=4");
+    await page.getByRole("link", { name: "Go on with it" }).click();
+    await expect(page.getByText("1 of 4 answered")).toBeVisible();
+  });
 });
 
-test("handing in gives a report, and the answers become reviews once", async ({ page }) => {
+test("handing in gives a report that can be copied, and the answers become reviews once", async ({ page, context }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await begin(page);
   await answer(page);
   await next(page);
@@ -158,20 +165,13 @@ test("handing in gives a report, and the answers become reviews once", async ({ 
   await ready(page);
   await expect(page.getByText(/^\d of 4 right/)).toBeVisible();
   expect(await kept()).toBe(reviews);
-  await page.getByRole("button", { name: "Close the report" }).click();
-  await expect(page.getByRole("button", { name: "Begin" })).toBeVisible();
-});
-
-test("the report can be copied, with the exam's name and each answer", async ({ page, context }) => {
-  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
-  await begin(page);
-  await answer(page);
-  await handIn(page);
   await page.getByRole("button", { name: "Copy the report" }).click();
   await expect(page.getByRole("button", { name: "Copied" })).toBeVisible();
   const text = await page.evaluate(() => navigator.clipboard.readText());
   expect(text).toMatch(/^Faultline: \d of 4 right in .*\nExam [0-9a-z]{7}, seed 7, 4 questions, 10 min\nhttp.*exam\/\?seed=7/);
   expect(text.match(/ {3}answered: /g)).toHaveLength(4);
+  await page.getByRole("button", { name: "Close the report" }).click();
+  await expect(page.getByRole("button", { name: "Begin" })).toBeVisible();
 });
 
 test("the time ends the exam, also while the page is closed, and a clock set back gives none", async ({ page }) => {
@@ -204,17 +204,9 @@ test("what stands in a field when the time is up counts", async ({ page }) => {
   await expect(page.getByText("○ No answer")).toHaveCount(19);
 });
 
-test("an exam under way is not lost by opening another link", async ({ page }) => {
-  await begin(page);
-  await answer(page);
-  await open(page, "exam/?seed=8&n=4");
-  await page.getByRole("link", { name: "Go on with it" }).click();
-  await expect(page.getByText("1 of 4 answered")).toBeVisible();
-});
-
 test("a damaged or later text is no exam, and the page says how to begin", async ({ page }) => {
+  await open(page, LINK);
   for (const text of ["", "rubbish", "faultline-exam,9\n", "faultline-exam,1\nexam,x\n"]) {
-    await open(page, LINK);
     await page.evaluate(([key, text]) => localStorage.setItem(key, text), [KEY, text]);
     await page.reload();
     await ready(page);

@@ -40,7 +40,7 @@ test("a number is read as people write it, marked with its working, and asked an
   await expect(card(page).getByRole("heading")).toHaveText(question);
 });
 
-test("practice stays with a question where it is asked to, and draws other numbers @phone", async ({ page }) => {
+test("practice stays with a question where it is asked to, and draws other numbers @phone-only", async ({ page }) => {
   await open(page, PRACTICE);
   await page.getByRole("button", { name: "Only this question, other numbers" }).click();
   const template = parameter(page, "template");

@@ -1,12 +1,13 @@
 // One application: going about loads no page, and a tab that is older than the host's release finds its way.
 import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { labPage } from "../pages/lab.js";
 import { expect, follow, justStart, open, ready, test } from "../support/faultline.js";
 import { copyOfSite, openHost, remove, SITE } from "../support/builds.js";
 
 const title = (page) => page.getByRole("heading", { level: 1 });
 
-test("from home to a topic, its lab, a card, another lab and back without a page load", async ({ page }) => {
+test("links, Back and the search box navigate without a page load", async ({ page }) => {
   await open(page, "");
   await page.evaluate(() => (window.isSameDocument = true));
   const main = page.getByRole("main");
@@ -32,16 +33,14 @@ test("from home to a topic, its lab, a card, another lab and back without a page
   await expect(page).toHaveURL(/r=3/);
   await expect(page.getByRole("slider", { name: /\(R\)$/ }).first()).toHaveValue("3");
   expect(await page.evaluate(() => window.isSameDocument)).toBe(true);
-});
 
-test("the search of the header leads to its page without a page load", async ({ page }) => {
-  await open(page, "labs/cap/");
-  await page.evaluate(() => (window.isSameDocument = true));
-  await page.getByRole("searchbox", { name: "Search topics, terms and cards" }).fill("quorum");
-  await page.keyboard.press("Enter");
-  await expect(title(page)).toHaveText("Search");
-  await expect(page).toHaveURL(/search\/\?q=quorum$/);
-  expect(await page.evaluate(() => window.isSameDocument)).toBe(true);
+  await test.step("the search of the header leads to its page without a page load", async () => {
+    await page.getByRole("searchbox", { name: "Search topics, terms and cards" }).fill("quorum");
+    await page.keyboard.press("Enter");
+    await expect(title(page)).toHaveText("Search");
+    await expect(page).toHaveURL(/search\/\?q=quorum$/);
+    expect(await page.evaluate(() => window.isSameDocument)).toBe(true);
+  });
 });
 
 /** The files of a part of the program. */
@@ -60,7 +59,7 @@ async function fetchesLivingAhead(page) {
   page.on("request", (request) => asked.push(request.url().split("/").pop()));
   await page.clock.install();
   await open(page, "labs/quorum/");
-  await page.waitForSelector(".drawers");
+  await labPage(page, "quorum").waitUntilLoaded();
   await page.clock.fastForward(5_000);
   // Requests are told in their order.
   await page.evaluate(() => (new Image().src = "../../icons/icon-touch-180.png?last"));
@@ -87,7 +86,7 @@ test.describe("whoever saves no data", () => {
     await expect.poll(() => [...missing], { timeout: 30_000 }).toEqual([]);
     await page.route("**/*.bin", (route) => route.abort());
     await page.getByRole("main").getByRole("link", { name: "Open the lab" }).first().click();
-    await expect(page.locator("#picture svg").first()).toBeVisible();
+    await expect(labPage(page, "once").picture).toBeVisible();
   });
 });
 
@@ -107,7 +106,7 @@ test("a part of the program that does not come is missed in words, and fetched w
   await expect(page.getByRole("alert")).toContainText("could not be fetched: a part of the program did not arrive");
   await page.unroute(isOwn);
   await page.getByRole("button", { name: "Try again" }).click();
-  await expect(page.locator("#picture svg").first()).toBeVisible();
+  await expect(labPage(page, "once").picture).toBeVisible();
 });
 
 test("a tab that is older than the host's release finds cards that have moved", async ({ page, complaints }) => {

@@ -2,7 +2,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { ROUTES, expect, test as base } from "../support/faultline.js";
+import { labPage } from "../pages/lab.js";
+import { expect, ROUTES, STILL, test as base } from "../support/faultline.js";
 import { copyOfSite, openHost, rebuild, remove } from "../support/builds.js";
 
 const test = base.extend({
@@ -16,7 +17,7 @@ const test = base.extend({
     remove(folder);
   },
 });
-test.use({ serviceWorkers: "allow", savesData: false });
+test.use({ ...STILL, serviceWorkers: "allow", savesData: false });
 test.slow(); // each stores a whole site, some of them twice
 
 // A first visit rests for a while before the site is kept. Nobody wants to wait for that here.
@@ -93,31 +94,6 @@ function stores(page) {
 const marked = (name) => (text) => text.replace(/<html( data-build="\w+")?/, `<html data-build="${name}"`);
 const build = (page) => page.locator("html").getAttribute("data-build");
 
-test("after one visit every page works without a network, with its query", async ({ page, host, complaints }) => {
-  complaints.allow(/ERR_CONNECTION_REFUSED/); // the worker looks for pages that were not visited
-  complaints.allow(LATER);
-  await visitTwice(page, host.address);
-  await host.close();
-
-  await visit(page, host.address + LAB);
-  await expect(page.getByRole("heading", { level: 1 })).toContainText("Quorums");
-  await expect(page.getByRole("button", { name: "Challenges" })).toBeVisible();
-  await expect(page.getByText("Fetching the questions")).toHaveCount(0);
-  for (const path of ["", "topics/cap/", "cards/quorums/", "glossary/?term=mttr", "study/", "labs/availability/"]) {
-    await visit(page, host.address + path);
-    await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
-    await expect(page.getByRole("alert")).toHaveCount(0);
-  }
-  const missing = await page.evaluate(
-    async ([root, routes]) => {
-      const answers = await Promise.all(routes.map((route) => fetch(root + route).then((answer) => answer.ok)));
-      return routes.filter((_, i) => !answers[i]);
-    },
-    [host.address, ROUTES],
-  );
-  expect(missing).toEqual([]);
-});
-
 test("a lecturer stores everything beforehand, and every lab opens without a network", async ({ page, host, complaints }) => {
   complaints.allow(/ERR_CONNECTION_REFUSED/);
   await visit(page, `${host.address}teachers/`);
@@ -147,24 +123,6 @@ test("who comes back gets the parts that a first visit leaves out", async ({ pag
   await expect.poll(areKept, { timeout: 20_000 }).toBe(true);
 });
 
-test("without a network a path without its slash finds the page, and a wrong one the page for it", async ({
-  page,
-  host,
-  complaints,
-}) => {
-  complaints.allow(/404|ERR_CONNECTION_REFUSED/);
-  complaints.allow(LATER);
-  await visitTwice(page, host.address);
-  await host.close();
-  await visit(page, `${host.address}labs/quorum?r=1`);
-  expect(page.url()).toBe(`${host.address}labs/quorum/?r=1`);
-
-  await visit(page, `${host.address}no/such/page`);
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("There is no page at this address");
-  await page.getByRole("link", { name: "Glossary", exact: true }).click();
-  await expect(page).toHaveURL(`${host.address}glossary/`);
-});
-
 test("a new version is used whole, when the visitor asks for it, and the old one goes", async ({ page, host }) => {
   await visitTwice(page, host.address);
   const [first] = await stores(page);
@@ -187,12 +145,9 @@ test("a new version is used whole, when the visitor asks for it, and the old one
   expect(await build(page)).toBe("second");
 });
 
-test("a page that was visited is kept as it is, and any other is drawn by the program", async ({
-  page,
-  host,
-  complaints,
-}) => {
-  complaints.allow(/ERR_CONNECTION_REFUSED/);
+test("after one visit every page works offline", async ({ page, host, complaints }) => {
+  complaints.allow(/ERR_CONNECTION_REFUSED/); // the worker looks for pages that were not visited
+  complaints.allow(LATER);
   await visitTwice(page, host.address);
   await visit(page, `${host.address}glossary/`);
   await host.close();
@@ -201,6 +156,37 @@ test("a page that was visited is kept as it is, and any other is drawn by the pr
   expect(await text("doubts/")).toContain('<div id="app"></div>');
   await visit(page, `${host.address}doubts/`);
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Common myths");
+
+  await test.step("after one visit every page works without a network, with its query", async () => {
+    await visit(page, host.address + LAB);
+    await expect(page.getByRole("heading", { level: 1 })).toContainText("Quorums");
+    await expect(page.getByRole("button", { name: "Challenges" })).toBeVisible();
+    await expect(page.getByText("Fetching the questions")).toHaveCount(0);
+    for (const path of ["", "topics/cap/", "cards/quorums/", "glossary/?term=mttr", "study/", "labs/availability/"]) {
+      await visit(page, host.address + path);
+      await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
+      await expect(page.getByRole("alert")).toHaveCount(0);
+    }
+    const missing = await page.evaluate(
+      async ([root, routes]) => {
+        const answers = await Promise.all(routes.map((route) => fetch(root + route).then((answer) => answer.ok)));
+        return routes.filter((_, i) => !answers[i]);
+      },
+      [host.address, ROUTES],
+    );
+    expect(missing).toEqual([]);
+  });
+
+  await test.step("without a network a path without its slash finds the page, and a wrong one the page for it", async () => {
+    complaints.allow(/404/);
+    await visit(page, `${host.address}labs/quorum?r=1`);
+    expect(page.url()).toBe(`${host.address}labs/quorum/?r=1`);
+
+    await visit(page, `${host.address}no/such/page`);
+    await expect(page.getByRole("heading", { level: 1 })).toHaveText("There is no page at this address");
+    await page.getByRole("link", { name: "Glossary", exact: true }).click();
+    await expect(page).toHaveURL(`${host.address}glossary/`);
+  });
 });
 
 test("what was put off is not offered again in the same tab", async ({ page, host }) => {
@@ -256,27 +242,8 @@ test("a build that does not come whole is not used, and the next attempt may be"
   expect(await update(page)).toBe("installed");
 });
 
-test("HTML is never answered for a script, even by a host that does so", async ({ page, host, complaints }) => {
+test("the service worker passes on what it does not cache, and the site can be installed", async ({ page, host, complaints }) => {
   complaints.allow(/ERR_FAILED|404|assets\/gone/);
-  await visitTwice(page, host.address);
-  for (const lies of [true, false]) {
-    host.lies = lies;
-    const outcome = await page.evaluate(async (url) => {
-      const script = document.createElement("script");
-      script.src = url;
-      const end = new Promise((resolve) => {
-        script.onload = () => resolve("loaded");
-        script.onerror = () => resolve("failed");
-      });
-      document.head.append(script);
-      return [await end, await fetch(url).then(() => "answered", () => "refused")];
-    }, `${host.address}assets/gone-0123456789abcdef.js`);
-    expect(outcome).toEqual(["failed", "refused"]);
-  }
-});
-
-test("ranges, other methods and what is not listed go to the host", async ({ page, host, complaints }) => {
-  complaints.allow(/404/);
   await visitTwice(page, host.address);
   host.seen.length = 0;
   await page.evaluate(async () => {
@@ -289,11 +256,49 @@ test("ranges, other methods and what is not listed go to the host", async ({ pag
   // The worker looks for its next version, and fetches what the first visit left out.
   const seen = host.seen.filter((line) => !/sw\.js|assets\//.test(line));
   expect(seen).toEqual(["GET glossary/", "POST glossary/", "GET packages/none.zip", "GET glossary/"]);
+
+  await test.step("the site can be installed", async () => {
+    const session = await page.context().newCDPSession(page);
+    const { url, data, errors } = await session.send("Page.getAppManifest");
+    expect(url).toBe(`${host.address}manifest.webmanifest`);
+    expect(errors).toEqual([]);
+    const { icons } = JSON.parse(data);
+    for (const { src, sizes } of icons) {
+      const size = await page.evaluate(async (src) => {
+        const image = await createImageBitmap(await (await fetch(src)).blob());
+        return `${image.width}x${image.height}`;
+      }, host.address + src);
+      expect(size).toBe(sizes);
+    }
+    expect(icons.some((icon) => icon.purpose === "maskable")).toBe(true);
+    const { installabilityErrors } = await session.send("Page.getInstallabilityErrors");
+    const ids = installabilityErrors.map((error) => error.errorId);
+    expect(ids.filter((id) => id !== "in-incognito")).toEqual([]); // each test has a private window
+  });
+
+  await test.step("HTML is never answered for a script, even by a host that does so", async () => {
+    for (const lies of [true, false]) {
+      host.lies = lies;
+      const outcome = await page.evaluate(async (url) => {
+        const script = document.createElement("script");
+        script.src = url;
+        const end = new Promise((resolve) => {
+          script.onload = () => resolve("loaded");
+          script.onerror = () => resolve("failed");
+        });
+        document.head.append(script);
+        return [await end, await fetch(url).then(() => "answered", () => "refused")];
+      }, `${host.address}assets/gone-0123456789abcdef.js`);
+      expect(outcome).toEqual(["failed", "refused"]);
+    }
+  });
 });
 
 test("a page in another's frame keeps nothing", async ({ page, host }) => {
   await visit(page, `${host.address}labs/quorum/?embed=1`);
-  await page.waitForLoadState("networkidle");
+  // boot.js requests this script after it has decided about the offline cache.
+  await expect.poll(() => host.seen.some((line) => /translated-/.test(line))).toBe(true);
+  await labPage(page, "quorum").waitUntilLoaded();
   expect(host.seen.filter((line) => /sw\.js|offline-/.test(line))).toEqual([]);
 });
 
@@ -314,10 +319,10 @@ for (const [name, block] of [
       }),
   ],
 ]) {
-  test(`${name} the page works as before`, async ({ page, host }) => {
+  test(`${name} the page works as before`, async ({ page }) => {
     await page.addInitScript(block);
     const asked = page.waitForResponse(/offline-\w+\.js/);
-    await visit(page, host.address);
+    await visit(page, "");
     await (await asked).finished();
     await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
   });
@@ -351,24 +356,4 @@ test("a worker without a list takes its stores along and goes", async ({ page, h
   const isThere = () => page.evaluate(() => navigator.serviceWorker.getRegistration().then(Boolean));
   await takenOver(page, expect.poll(isThere, { timeout: 40_000 }).toBe(false));
   expect(await stores(page)).toEqual([]);
-});
-
-test("the site can be installed", async ({ page, host }) => {
-  await visitTwice(page, host.address);
-  const session = await page.context().newCDPSession(page);
-  const { url, data, errors } = await session.send("Page.getAppManifest");
-  expect(url).toBe(`${host.address}manifest.webmanifest`);
-  expect(errors).toEqual([]);
-  const { icons } = JSON.parse(data);
-  for (const { src, sizes } of icons) {
-    const size = await page.evaluate(async (src) => {
-      const image = await createImageBitmap(await (await fetch(src)).blob());
-      return `${image.width}x${image.height}`;
-    }, host.address + src);
-    expect(size).toBe(sizes);
-  }
-  expect(icons.some((icon) => icon.purpose === "maskable")).toBe(true);
-  const { installabilityErrors } = await session.send("Page.getInstallabilityErrors");
-  const ids = installabilityErrors.map((error) => error.errorId);
-  expect(ids.filter((id) => id !== "in-incognito")).toEqual([]); // each test has a private window
 });

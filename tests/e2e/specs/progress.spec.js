@@ -1,6 +1,6 @@
 // The answers as a file, and as what the browser keeps: nothing is lost or overwritten without a word.
 import { readFileSync } from "node:fs";
-import { expect, open, ready, test } from "../support/faultline.js";
+import { expect, open, ready, seedStorage, test } from "../support/faultline.js";
 
 const KEY = "faultline.progress";
 const HEAD = "faultline-progress,2\ncard,at,rating,how,misconception,zone\n";
@@ -48,27 +48,26 @@ test("answers are exported, forgotten and restored from the file", async ({ page
   await expect(answered(page)).toHaveText("1");
 });
 
-for (const [name, text, why] of [
-  ["photo.csv", "\u0000\u0001PNG", "it begins with"],
-  ["shopping.csv", "article,price\nmilk,2\n", "it begins with `article,price`"],
-  ["tomorrow.csv", "faultline-progress,99\n", "a later Faultline"],
-]) {
-  test(`the import of ${name} is refused with a reason, and nothing is lost`, async ({ page }) => {
-    await answerOneCard(page);
-    await open(page, "progress/");
-    const before = await kept(page);
+test("an invalid import is rejected with a reason, and nothing is lost", async ({ page }) => {
+  await answerOneCard(page);
+  await open(page, "progress/");
+  const before = await kept(page);
+  for (const [name, text, why] of [
+    ["photo.csv", "\u0000\u0001PNG", "it begins with"],
+    ["shopping.csv", "article,price\nmilk,2\n", "it begins with `article,price`"],
+    ["tomorrow.csv", "faultline-progress,99\n", "a later Faultline"],
+  ]) {
     await give(page, name, text);
     await expect(message(page, `${name} was not imported`)).toContainText(why);
     await expect(answered(page)).toHaveText("1");
     expect(await kept(page)).toBe(before);
-  });
-}
+  }
+});
 
 test("a damaged line is set aside and said on every page that asks cards, until it is discarded", async ({ page }) => {
   const good = "reliability-planned-maintenance,1764000000000,good,,,\n";
   const bad = "nines-week,yesterday,good,,,\n";
-  await open(page, "");
-  await page.evaluate(([key, text]) => localStorage.setItem(key, text), [KEY, `${HEAD}${good}${bad}\n`]);
+  await seedStorage(page, KEY, `${HEAD}${good}${bad}\n`);
   const note = message(page, "Some of your saved answers could not be read");
   for (const path of ["study/", "cards/reliability/", "exam/", "progress/"]) {
     await open(page, path);
@@ -99,8 +98,7 @@ test("a week of answers without a backup brings a reminder, unless the browser p
     const manager = globalThis.StorageManager?.prototype;
     if (manager) manager.persist = async () => localStorage.getItem("promises") === "yes";
   });
-  await open(page, "");
-  await page.evaluate(([key, text]) => localStorage.setItem(key, text), [KEY, HEAD + answer]);
+  await seedStorage(page, KEY, HEAD + answer);
   const note = message(page, "Back up your answers");
   await open(page, "study/");
   const download = page.waitForEvent("download");
@@ -121,8 +119,7 @@ test("a week of answers without a backup brings a reminder, unless the browser p
 
 test("answers of version 1 are taken over, right as good and wrong as again", async ({ page }) => {
   const answers = "reliability-planned-maintenance,1764000000000,yes,\n";
-  await open(page, "");
-  await page.evaluate(([key, text]) => localStorage.setItem(key, text), [KEY, HEAD_1 + answers]);
+  await seedStorage(page, KEY, HEAD_1 + answers);
   await answerOneCard(page);
   await open(page, "progress/");
   await expect(answered(page)).toHaveText("2");
@@ -131,8 +128,7 @@ test("answers of version 1 are taken over, right as good and wrong as again", as
 
 test("what a later version keeps is left as it is, and new answers are kept beside it", async ({ page }) => {
   const later = "faultline-progress,3\nwho knows\n";
-  await open(page, "");
-  await page.evaluate(([key, text]) => localStorage.setItem(key, text), [KEY, later]);
+  await seedStorage(page, KEY, later);
   await answerOneCard(page);
   await expect(message(page, "A newer Faultline saved your answers")).toBeVisible();
   await open(page, "progress/");

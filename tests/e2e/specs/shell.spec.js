@@ -57,7 +57,7 @@ test("paper is light, whatever theme was chosen", async ({ page }) => {
   }
 });
 
-test("the first tab stop skips to the content", async ({ page }) => {
+test("the skip link and definitions work by keyboard", async ({ page }) => {
   await open(page, "topics/reliability/");
   const address = page.url();
   await page.keyboard.press("Tab");
@@ -68,6 +68,21 @@ test("the first tab stop skips to the content", async ({ page }) => {
   expect(page.url()).toBe(address);
   await page.keyboard.press("Tab");
   await expect(page.getByRole("main").getByRole("link").first()).toBeFocused();
+
+  await test.step("a definition opens by keyboard beside its term and closes by Escape", async () => {
+    const term = page.getByRole("button", { name: "MTTR", exact: true }).first();
+    const definition = page.getByRole("note").filter({ hasText: "Mean time to repair" });
+    await term.focus();
+    await page.keyboard.press("Enter");
+    await expect(definition).toBeVisible();
+    const [at, shown] = [await term.boundingBox(), await definition.boundingBox()];
+    expect(Math.min(Math.abs(shown.y - at.y - at.height), Math.abs(at.y - shown.y - shown.height))).toBeLessThan(24);
+    await page.keyboard.press("Tab");
+    await expect(definition.getByRole("link", { name: "Glossary" })).toBeFocused();
+    await page.keyboard.press("Escape");
+    await expect(definition).toBeHidden();
+    await expect(term).toBeFocused();
+  });
 });
 
 test("the header's search finds a term and a card, and says when there is nothing", async ({ page }) => {
@@ -89,15 +104,7 @@ test("the header's search finds a term and a card, and says when there is nothin
   await expect(page.getByRole("status").filter({ hasText: "Nothing is called or mentions" })).toBeVisible();
 });
 
-test("a found card opens as that card", async ({ page }) => {
-  await open(page, "search/?q=satellites");
-  const card = page.getByRole("main").getByRole("listitem").filter({ hasText: /^Card/ }).getByRole("link");
-  const question = await card.textContent();
-  await card.click();
-  await expect(page.getByRole("article").getByRole("heading", { name: question })).toBeVisible();
-});
-
-test("a found term and the link of a definition open the glossary at their term", async ({ page }) => {
+test("search results and definitions link to their term in the glossary", async ({ page }) => {
   await open(page, "search/?q=Toleration");
   await page.getByRole("main").getByRole("listitem").filter({ hasText: /^Term/ }).first().getByRole("link").click();
   await expect(page.getByRole("term").filter({ hasText: /^Toleration/ })).toBeInViewport();
@@ -105,6 +112,13 @@ test("a found term and the link of a definition open the glossary at their term"
   await page.getByRole("button", { name: "MTTR", exact: true }).first().click();
   await page.getByRole("note").filter({ hasText: "Mean time to repair" }).getByRole("link", { name: "Glossary" }).click();
   await expect(page.getByRole("term").filter({ hasText: /^MTTR/ })).toBeInViewport();
+
+  await test.step("the glossary defines each term once and names its other spellings", async () => {
+    const terms = await page.getByRole("term").allTextContents();
+    expect(terms.length).toBeGreaterThan(50);
+    expect(new Set(terms).size).toBe(terms.length);
+    await expect(page.getByRole("term").filter({ hasText: /^Availability/ })).toContainText("uptime");
+  });
 });
 
 test("typing in the search leaves one entry in the history", async ({ page }) => {
@@ -114,30 +128,6 @@ test("typing in the search leaves one entry in the history", async ({ page }) =>
   await expect(page).toHaveURL(/\?q=quorum$/);
   await page.goBack();
   await expect(page.getByRole("heading", { level: 1, name: "What will Ben read?" })).toBeVisible();
-});
-
-test("the glossary defines each term once and names its other spellings", async ({ page }) => {
-  await open(page, "glossary/");
-  const terms = await page.getByRole("term").allTextContents();
-  expect(terms.length).toBeGreaterThan(50);
-  expect(new Set(terms).size).toBe(terms.length);
-  await expect(page.getByRole("term").filter({ hasText: /^Availability/ })).toContainText("uptime");
-});
-
-test("a definition opens by keyboard beside its term and closes by Escape", async ({ page }) => {
-  await open(page, "topics/reliability/");
-  const term = page.getByRole("button", { name: "MTTR", exact: true }).first();
-  const definition = page.getByRole("note").filter({ hasText: "Mean time to repair" });
-  await term.focus();
-  await page.keyboard.press("Enter");
-  await expect(definition).toBeVisible();
-  const [at, shown] = [await term.boundingBox(), await definition.boundingBox()];
-  expect(Math.min(Math.abs(shown.y - at.y - at.height), Math.abs(at.y - shown.y - shown.height))).toBeLessThan(24);
-  await page.keyboard.press("Tab");
-  await expect(definition.getByRole("link", { name: "Glossary" })).toBeFocused();
-  await page.keyboard.press("Escape");
-  await expect(definition).toBeHidden();
-  await expect(term).toBeFocused();
 });
 
 test("a new page starts at its heading, and Back returns to where one was", async ({ page }) => {

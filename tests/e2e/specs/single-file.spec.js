@@ -3,7 +3,8 @@ import { copyFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { ROUTES, answeredOf, expect, justStart, openDrawer, ready, test as base } from "../support/faultline.js";
+import { labPage } from "../pages/lab.js";
+import { answeredOf, expect, justStart, ready, ROUTES, STILL, test as base } from "../support/faultline.js";
 import { SITE } from "../support/builds.js";
 
 /** Opens the file in a folder where nothing else is; no request but for the file itself may be made. */
@@ -24,6 +25,7 @@ const test = base.extend({
   },
 });
 
+test.use(STILL);
 test.slow(); // each page unpacks its program
 
 async function open(page, address) {
@@ -72,7 +74,6 @@ test("from the map to a topic, a lab, a run and the cards, and back", async ({ p
 });
 
 test("every page of the site opens by its address", async ({ page, file }) => {
-  await page.emulateMedia({ reducedMotion: "reduce" });
   for (const [at, route] of ROUTES.entries()) {
     // The file starts anew for the first page of each kind, and follows its address to the others.
     if (route.split("/")[0] !== ROUTES[at - 1]?.split("/")[0]) await page.goto("about:blank");
@@ -88,11 +89,9 @@ test("every page of the site opens by its address", async ({ page, file }) => {
 test("a link carries a whole experiment, and the copied one opens in the same file", async ({ page, file }) => {
   await open(page, `${file}#/labs/availability/?d=a+99%25+%7C+b+99%25`);
   await expect(page.getByRole("region", { name: "Result" })).toContainText("99.99 %");
-  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-  await openDrawer(page, "Share");
-  await page.getByRole("button", { name: "Copy the link" }).click();
-  await expect(page.getByRole("status").filter({ hasText: "Link copied" })).toBeVisible();
-  const copied = await page.evaluate(() => navigator.clipboard.readText());
+  const lab = labPage(page, "availability");
+  await lab.tabs.open("Share");
+  const copied = await lab.share.copyLink();
   expect(copied.startsWith(`${file}#/labs/availability/?`)).toBe(true);
   await page.goto("about:blank");
   await open(page, copied);
@@ -127,7 +126,7 @@ test("an answered card is remembered when the file is opened again", async ({ pa
   await expect.poll(() => answeredOf(page, "Reliability and availability")).toBe(1);
 });
 
-test("no HTML for other pages is written with the address of a file", async ({ page, file }) => {
+test("the embed builder does not use the file's URL, and an unknown URL leads home", async ({ page, file }) => {
   await open(page, `${file}#/embed/?lab=quorum`);
   await expect(page.getByText("Other pages can’t load Faultline from this file.")).toBeVisible();
   await expect(page.getByRole("button", { name: /^Copy/ })).toHaveCount(0);
@@ -135,13 +134,13 @@ test("no HTML for other pages is written with the address of a file", async ({ p
   await expect(page.getByText("Other pages can’t load Faultline from this file.")).toBeVisible();
   await expect(page.locator("pre").filter({ hasText: "https://example.org/faultline/" }).first()).toBeVisible();
   await expect(page.locator("pre").filter({ hasText: "file:" })).toHaveCount(0);
-});
 
-test("an address that leads nowhere says so and leads home", async ({ page, file }) => {
-  await open(page, `${file}#/no/such/page`);
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("There is no page at this address");
-  await page.getByRole("banner").getByRole("link", { name: "Faultline" }).click();
-  await expect(page.getByRole("heading", { level: 1, name: "What will Ben read?" })).toBeVisible();
+  await test.step("an address that leads nowhere says so and leads home", async () => {
+    await open(page, `${file}#/no/such/page`);
+    await expect(page.getByRole("heading", { level: 1 })).toHaveText("There is no page at this address");
+    await page.getByRole("banner").getByRole("link", { name: "Faultline" }).click();
+    await expect(page.getByRole("heading", { level: 1, name: "What will Ben read?" })).toBeVisible();
+  });
 });
 
 test("a browser that cannot run it is told so", async ({ page, file }) => {

@@ -1,5 +1,5 @@
 // Studying day by day: what is due comes, what is done rests until its day, and the next visit knows.
-import { expect, open, test } from "../support/faultline.js";
+import { expect, open, seedStorage, test } from "../support/faultline.js";
 
 const KEY = "faultline.progress";
 const HEAD = "faultline-progress,2\n";
@@ -28,10 +28,9 @@ async function place(page, name) {
 /** Opens the page at a moment, with the settings and reviews that are kept; without reviews, with new cards. */
 async function study(page, { at = NOW, newADay = 0, reviews = [] } = {}) {
   await page.clock.setFixedTime(at);
-  await open(page, "");
   const lines = reviews.map(([card, days, rating]) => `${card},${NOW.getTime() - days * DAY},${rating},recall,,0\n`);
   const text = `${HEAD}settings,1,retention=90,new=${newADay}\n${COLUMNS}${lines.join("")}`;
-  await page.evaluate(([key, text]) => localStorage.setItem(key, text), [KEY, text]);
+  await seedStorage(page, KEY, text);
   await open(page, "study/");
 }
 
@@ -146,7 +145,7 @@ test("the choices stand in another order the next time", async ({ page }) => {
   second.forEach((choice, at) => expect(choice).not.toBe(first[at]));
 });
 
-test("what leads on is in sight after an answer, and covers nothing that has the focus @phone", async ({ page }) => {
+test("what leads on is in sight after an answer, and covers nothing that has the focus @phone-only", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 600 });
   await study(page, { reviews: [[RECALL, 9, "good"], [CHOICE, 3, "good"]] });
   await page.getByRole("button", { name: "Reveal the answer" }).click();

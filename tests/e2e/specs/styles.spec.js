@@ -1,6 +1,8 @@
 // What moves in a picture has only itself styled anew. A single rule with `:has()` before a subject without a class, such
 // as `.bench:has(.own) > *`, has the browser style the whole lab again whenever anything in it comes or goes.
-import { expect, open, test } from "../support/faultline.js";
+import { labPage } from "../pages/lab.js";
+import { expect, test } from "../support/faultline.js";
+import { asPhone } from "../support/page-checks.js";
 
 /** A lab has some 300, and the rules for a lecture hall name 30 of them. */
 const ELEMENTS_MAX = 60;
@@ -8,7 +10,7 @@ const ELEMENTS_MAX = 60;
 /** How many elements the browser styles anew for one that is added to the picture. */
 async function restyled(browser, page) {
   await browser.startTracing(page, { categories: ["devtools.timeline", "blink.user_timing"] });
-  await page.locator("#picture svg").first().evaluate((picture) => {
+  await labPage(page, "quorum").picture.evaluate((picture) => {
     const added = document.createElementNS(picture.namespaceURI, "g");
     picture.getBoundingClientRect();
     performance.mark("before");
@@ -23,17 +25,17 @@ async function restyled(browser, page) {
   return passes.reduce((sum, { args }) => sum + args.elementCount, 0);
 }
 
-for (const [where, path] of [
-  ["a story", "labs/quorum/"],
-  ["a run that goes on", "labs/quorum/?live=on"],
-  ["a lecture hall", "labs/quorum/?present=1"],
-  ["another site's page", "labs/quorum/?embed=1"],
-]) {
-  test(`in ${where}, a new message has few elements styled`, { tag: "@phone" }, async ({ browser, page }) => {
-    await open(page, path);
-    await expect(page.locator(".drawers, .living")).toBeAttached();
-    const n = await restyled(browser, page);
-    expect(n).toBeGreaterThan(0);
-    expect(n).toBeLessThan(ELEMENTS_MAX);
-  });
-}
+test("a new message restyles few elements in the story, live mode, presenter mode and an embed", async ({ browser, page }) => {
+  const lab = labPage(page, "quorum");
+  for (const query of ["", "live=on", "present=1", "embed=1"]) {
+    await lab.open(query);
+    await lab.waitUntilLoaded();
+    const check = async () => {
+      const n = await restyled(browser, page);
+      expect(n, query).toBeGreaterThan(0);
+      expect(n, query).toBeLessThan(ELEMENTS_MAX);
+    };
+    await check();
+    await asPhone(page, check);
+  }
+});

@@ -3,6 +3,8 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import gift from "gift-pegjs";
+import { labPage } from "../pages/lab.js";
+import { presenter } from "../pages/presenter.js";
 import { expect, open, test } from "../support/faultline.js";
 
 const IMPORT = fileURLToPath(new URL("../support/anki_import.py", import.meta.url));
@@ -23,7 +25,7 @@ async function choose(page) {
   return Number.parseInt(await chosen.textContent(), 10);
 }
 
-test("Anki takes every card, and a second import adds none", async ({ page }) => {
+test("Anki, a GIFT parser and an XML parser read every exported card", async ({ page }) => {
   const n = await choose(page);
   const path = await save(page, "Anki (text)");
   const env = { ...process.env, PYTHONPATH: process.env.FAULTLINE_ANKI };
@@ -36,50 +38,48 @@ test("Anki takes every card, and a second import adds none", async ({ page }) =>
   expect(said.guid).toMatch(/^faultline-/);
   expect(said.fields[0]).toMatch(/^<p>.+<\/p>/);
   expect(said.tags).toContain("faultline");
+
+  await test.step("a GIFT parser finds every question with its choices and their feedback", async () => {
+    const questions = gift.parse(readFileSync(await save(page, "GIFT"), "utf8"));
+    const cards = questions.filter(({ type }) => type !== "Category");
+    expect(cards).toHaveLength(n);
+    const choices = cards.filter(({ type }) => type === "MC");
+    expect(choices.length).toBeGreaterThan(10);
+    for (const type of ["Numerical", "Matching"]) expect(cards.some((card) => card.type === type)).toBe(true);
+    for (const { choices: offered } of choices) {
+      expect(offered.filter(({ isCorrect }) => isCorrect)).toHaveLength(1);
+      for (const { isCorrect, feedback } of offered) expect(isCorrect || feedback.text.length > 10).toBe(true);
+    }
+  });
+
+  await test.step("Moodle's XML is well-formed, and each question has one right answer", async () => {
+    const xml = readFileSync(await save(page, "Moodle (XML)"), "utf8");
+    const found = await page.evaluate((xml) => {
+      const quiz = new DOMParser().parseFromString(xml, "application/xml");
+      const of = (kind) => [...quiz.querySelectorAll(`question[type=${kind}]`)];
+      const right = of("multichoice").map((question) => question.querySelectorAll("answer[fraction='100']").length);
+      const html = of("multichoice").map((question) => question.querySelector("questiontext > text").textContent);
+      return {
+        faults: quiz.querySelectorAll("parsererror").length,
+        n_categories: of("category").length,
+        kinds: ["multichoice", "essay", "numerical", "matching"].map((kind) => of(kind).length),
+        numbers: of("numerical").map((question) => {
+          const part = (name) => Number(question.querySelector(`answer[fraction='100'] > ${name}`).textContent);
+          return [part("text"), part("tolerance")];
+        }),
+        right: [...new Set(right)],
+        isHtml: html.every((text) => text.startsWith("<p>") && text.endsWith("</p>")),
+      };
+    }, xml);
+    expect(found).toMatchObject({ faults: 0, right: [1], isHtml: true });
+    expect(found.n_categories).toBe(2);
+    expect(Math.min(...found.kinds)).toBeGreaterThan(0);
+    expect(found.kinds.reduce((sum, of) => sum + of, 0)).toBe(n);
+    for (const [number, off] of found.numbers) expect(number > 0 && off >= 0 && off < number).toBe(true);
+  });
 });
 
-test("a GIFT parser finds every question with its choices and their feedback", async ({ page }) => {
-  const n = await choose(page);
-  const questions = gift.parse(readFileSync(await save(page, "GIFT"), "utf8"));
-  const cards = questions.filter(({ type }) => type !== "Category");
-  expect(cards).toHaveLength(n);
-  const choices = cards.filter(({ type }) => type === "MC");
-  expect(choices.length).toBeGreaterThan(10);
-  for (const type of ["Numerical", "Matching"]) expect(cards.some((card) => card.type === type)).toBe(true);
-  for (const { choices: offered } of choices) {
-    expect(offered.filter(({ isCorrect }) => isCorrect)).toHaveLength(1);
-    for (const { isCorrect, feedback } of offered) expect(isCorrect || feedback.text.length > 10).toBe(true);
-  }
-});
-
-test("Moodle's XML is well-formed, and each question has one right answer", async ({ page }) => {
-  const n = await choose(page);
-  const xml = readFileSync(await save(page, "Moodle (XML)"), "utf8");
-  const found = await page.evaluate((xml) => {
-    const quiz = new DOMParser().parseFromString(xml, "application/xml");
-    const of = (kind) => [...quiz.querySelectorAll(`question[type=${kind}]`)];
-    const right = of("multichoice").map((question) => question.querySelectorAll("answer[fraction='100']").length);
-    const html = of("multichoice").map((question) => question.querySelector("questiontext > text").textContent);
-    return {
-      faults: quiz.querySelectorAll("parsererror").length,
-      n_categories: of("category").length,
-      kinds: ["multichoice", "essay", "numerical", "matching"].map((kind) => of(kind).length),
-      numbers: of("numerical").map((question) => {
-        const part = (name) => Number(question.querySelector(`answer[fraction='100'] > ${name}`).textContent);
-        return [part("text"), part("tolerance")];
-      }),
-      right: [...new Set(right)],
-      isHtml: html.every((text) => text.startsWith("<p>") && text.endsWith("</p>")),
-    };
-  }, xml);
-  expect(found).toMatchObject({ faults: 0, right: [1], isHtml: true });
-  expect(found.n_categories).toBe(2);
-  expect(Math.min(...found.kinds)).toBeGreaterThan(0);
-  expect(found.kinds.reduce((sum, of) => sum + of, 0)).toBe(n);
-  for (const [number, off] of found.numbers) expect(number > 0 && off >= 0 && off < number).toBe(true);
-});
-
-test("a selection is a link, and the sheet has answers only where they are asked for @phone", async ({ page }) => {
+test("a selection is a link, and the sheet has answers only where they are asked for @phone-only", async ({ page }) => {
   await open(page, "teachers/");
   const topics = page.getByRole("group", { name: "Topics" });
   for (const box of await topics.getByRole("checkbox").all()) await box.uncheck();
@@ -97,7 +97,7 @@ test("a selection is a link, and the sheet has answers only where they are asked
   await expect(page.locator(".sheet")).toBeVisible();
 });
 
-test("single cards are found, ticked and kept in the link @phone", async ({ page }) => {
+test("single cards are found, ticked and kept in the link @phone-only", async ({ page }) => {
   await open(page, "teachers/?topics=");
   await page.getByRole("button", { name: "Choose single cards" }).click();
   await page.getByRole("searchbox", { name: "Find cards that mention" }).fill("sloppy quorum");
@@ -123,5 +123,5 @@ test("a lecturer reads what a lab teaches, and goes from there to the hall's scr
   await lab.getByText("How many servers must answer").click();
   for (const what of ["Aim:", "Students often believe:", "Ask:"]) await expect(lab.getByText(what)).toBeVisible();
   await lab.getByRole("link").click();
-  await expect(page.locator("[data-hall=next]")).toBeInViewport();
+  await expect(presenter(labPage(page, "quorum")).next).toBeInViewport();
 });

@@ -3,7 +3,7 @@ import { expect, open, test } from "../support/faultline.js";
 
 const choices = (page) => page.getByRole("list", { name: "Choices" }).getByRole("button");
 
-for (const [name, width, height] of [["a desktop", 1280, 800], ["a phone @phone", 390, 664]]) {
+for (const [name, width, height] of [["a desktop", 1280, 800], ["a phone @phone-only", 390, 664]]) {
   test(`a question is guessed, watched, said aloud and judged in one window of ${name}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await open(page, "tonight/?card=interview-quorum");

@@ -1,10 +1,10 @@
 // Long jobs go to workers, stop at once, and give the same answers where there are no workers.
-import { expect, open, test } from "../support/faultline.js";
+import { openLab } from "../pages/lab.js";
+import { expect, open, STILL, test } from "../support/faultline.js";
 
-test.use({ savesData: false });
+test.use({ ...STILL, savesData: false });
 
 const LONG = { timeout: 50_000 };
-const QUORUM = "labs/quorum/?do=0+write+c0+r0+x%3D1";
 
 /** Gives the page so many cores, and notes what its workers say. */
 function watch(page, nCores) {
@@ -28,11 +28,11 @@ const seen = (page) => page.evaluate(() => globalThis.seen);
 
 /** Asks for a run with a stale read, of which there is none; gives the place of the answer. */
 async function search(page) {
-  await open(page, QUORUM);
-  await page.locator(".promises-line > summary").click();
-  await page.locator(".verdicts > li", { hasText: "No stale read" }).locator(".find").click();
-  const found = page.getByRole("region", { name: "The shortest run" });
-  await expect(found).toContainText("no run with up to 3 steps", LONG);
+  const { verdicts } = await openLab(page, "quorum", "do=0 write c0 r0 x=1");
+  await verdicts.expand();
+  await verdicts.named("No stale read").getByRole("button", { name: "Find a run that breaks this" }).click();
+  const found = verdicts.counterexample;
+  await expect(found).toContainText(/no run with up to 3 steps .+ breaks “No stale read”\. We tried [\d,]+ runs/, LONG);
   return found;
 }
 

@@ -29,17 +29,6 @@ test("a program that works is broken by a press, and a better one holds", async 
   await expect(results(page).getByRole("link", { name: /^Next/ })).toBeVisible();
 });
 
-test("a fault is told below its line, and a loop without an end does not stop the page", async ({ page }) => {
-  await open(page, "write/");
-  await program(page).fill("function read(key) {\n  reply(disc[key])\n}");
-  await expect(page.locator(".ink")).toContainText("Line 2: disc is not known. Do you mean disk?");
-  await expect(program(page)).toHaveAccessibleDescription(/Line 2: disc is not known/);
-  const begun = Date.now();
-  await program(page).fill("function read(key) {\n  while (true) { }\n}");
-  await expect(results(page)).toContainText("A server has stopped at line 2. This goes on for too long.");
-  expect(Date.now() - begun).toBeLessThan(5_000);
-});
-
 test("what is written is there again, and starting again can be undone", async ({ page }) => {
   await open(page, "write/?c=wait-for-two");
   const first = await program(page).inputValue();

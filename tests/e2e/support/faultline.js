@@ -91,37 +91,10 @@ export async function open(page, path) {
   await ready(page);
 }
 
-/**
- * Opens a lab as a link to its defaults does, with all that it offers below its picture in sight at once.
- * drawers.spec.js goes through it as a reader does, one thing at a time.
- */
-export async function openWhole(page, path) {
-  await open(page, path.endsWith("/") ? `${path}?seed=1` : path);
-  await page.evaluate(() => {
-    const sheet = new CSSStyleSheet();
-    sheet.replaceSync(".drawer { display: block !important; }");
-    document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
-    // The promises are judged once the picture stands.
-    const unfold = () => {
-      for (const folded of document.querySelectorAll(".promises-line:not([open])")) folded.open = true;
-    };
-    new MutationObserver(unfold).observe(document.body, { childList: true, subtree: true });
-    unfold();
-  });
-}
-
-/** Opens the menu of a server, a client or a cable, by its name in steps. */
-export async function menuOf(page, name) {
-  await page.getByRole("button", { name: "Break something" }).click();
-  const menu = page.getByRole("group", { name: "What to change" });
-  await menu.getByLabel("What to change").selectOption(name);
-  return menu;
-}
-
-/** Opens what stands behind a name below a lab's picture. */
-export async function openDrawer(page, name) {
-  const button = page.getByRole("button", { name, exact: true });
-  if ((await button.getAttribute("aria-expanded")) !== "true") await button.click();
+/** Writes to the site's local storage without starting the app. */
+export async function seedStorage(page, key, value) {
+  await page.goto("embed.js");
+  await page.evaluate(([key, value]) => localStorage.setItem(key, value), [key, value]);
 }
 
 /** Follows a link and waits until its page is on screen. */
@@ -139,21 +112,6 @@ export function labLink(query) {
 /** A parameter of the page's address. */
 export function parameter(page, name) {
   return new URL(page.url()).searchParams.get(name);
-}
-
-/** The parts of the availability lab, by role and name. */
-export function lab(page) {
-  const result = page.getByRole("region", { name: "Result" });
-  const tree = page.getByRole("tree", { name: "Block diagram" });
-  return {
-    result,
-    tree,
-    text: page.getByLabel("The same diagram as text"),
-    block: (name) => tree.getByRole("treeitem", { name }),
-    selected: tree.getByRole("treeitem", { selected: true }),
-    tool: (name) => page.getByRole("group", { name: "Edit the diagram" }).getByRole("button", { name, exact: true }),
-    editor: page.getByRole("region", { name: "Selected" }),
-  };
 }
 
 /** Serves the site at the root of the host, with 404.html for whatever is not there, as static hosts do. */

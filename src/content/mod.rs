@@ -4,10 +4,10 @@
 //! are files beside it, each a [`Pack`]: in the browser they are fetched when a page needs them, natively they are
 //! built in.
 
-mod lessons;
-mod own_topics;
+mod bundles;
+mod exercises;
 mod stories;
-mod texts;
+mod user_topics;
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -17,11 +17,11 @@ pub use faultline_content::words::{
     Numeric, Predict, Target, Term, Texts, Tolerance, Unit, plain, quoted,
 };
 
-pub use self::lessons::{Challenge, Preset, challenges_of, lessons, presets_of, take_lessons};
-use self::own_topics::OWN_TOPICS;
-pub use self::own_topics::{OwnTopic, is_own, take_own_topics};
+pub use self::bundles::{Note, Pack, beliefs, card, finds, note_on, prompts, term, terms};
+pub use self::exercises::{Challenge, Preset, challenges_of, lessons, presets_of, take_lessons};
 pub use self::stories::{Step, asked, story, take_story};
-pub use self::texts::{Note, Pack, beliefs, card, finds, note_on, prompts, term, terms};
+use self::user_topics::OWN_TOPICS;
+pub use self::user_topics::{OwnTopic, is_own, take_own_topics};
 
 /// A topic.
 #[derive(Debug)]

@@ -26,18 +26,17 @@ pub mod single_leader;
 pub mod storm;
 
 use crate::content;
-pub use crate::kit::exhibit::{Exhibit, Knob, PictureQuery, Report};
-use crate::kit::later::Later;
-use crate::ui;
+pub use crate::lab_kit::descriptor::{Exhibit, Knob, PictureQuery, Report};
+use crate::ui::lazy::Later;
 
 /// The panel of questions, in every lab.
-pub const PREDICTIONS: Knob = ("predictions", ui::predictions::PREDICT_FIRST);
+pub const PREDICTIONS: Knob = ("predictions", crate::lab_kit::predictions::PREDICT_FIRST);
 /// The goals, in every lab.
-pub const CHALLENGES: Knob = ("challenges", ui::challenges::CHALLENGES);
+pub const CHALLENGES: Knob = ("challenges", crate::lab_kit::challenges::CHALLENGES);
 /// What can be taken along, in every lab.
-pub const TAKE: Knob = ("take", ui::take::TAKE);
+pub const TAKE: Knob = ("take", crate::lab_kit::share::TAKE);
 /// The timeline, in labs on the simulator.
-pub const TIMELINE: Knob = ("timeline", ui::words::TIMELINE);
+pub const TIMELINE: Knob = ("timeline", crate::viz::strings::TIMELINE);
 
 /// What can be locked and hidden in one lab: for the pages for teachers, and in a file that frames fetch.
 pub struct Knobs {

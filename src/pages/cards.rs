@@ -5,17 +5,17 @@
 
 use yew::prelude::*;
 
-use crate::browser;
 use crate::content::{self, Card, Line, Pack, Texts, Topic};
-use crate::link::{self, Fields, Note};
-use crate::loading::use_loading;
-use crate::own_decks::{self, Status, use_deck_keeper};
-use crate::route::Route;
-use crate::site::{Link, Location, use_site};
-use crate::store::{Standing, use_progress};
+use crate::platform::browser;
+use crate::platform::loader::use_loading;
+use crate::platform::navigation::{Link, Location, use_site};
+use crate::platform::query::{self, Fields, Note};
+use crate::platform::route::Route;
+use crate::study::decks::{self, Status, use_deck_keeper};
+use crate::study::progress::{Standing, use_progress};
+use crate::ui::flashcard::Question;
 use crate::ui::notice::link_notes;
-use crate::ui::panel::{nothing, once_running};
-use crate::ui::question::Question;
+use crate::ui::widgets::{nothing, once_running};
 
 /// The cards of one topic.
 pub fn topic_cards(topic: &'static Topic, texts: &'static Texts) -> Html {
@@ -92,7 +92,7 @@ fn Session(props: &SessionProps) -> Html {
         };
     }
     let of_deck = |id: &str| match &deck {
-        Some(deck) => link::write(&[("deck", deck.clone()), ("card", id.to_owned())]),
+        Some(deck) => query::write(&[("deck", deck.clone()), ("card", id.to_owned())]),
         None => card_query(id),
     };
     let location = |prompt: &Line| Location { route: props.route.clone(), query: of_deck(&prompt.id) };
@@ -205,15 +205,15 @@ fn own_prompts(topic: &'static Topic) -> Vec<Line> {
 
 /// Where the cards of a topic are, also of a deck of the reader's own.
 pub fn cards_of(topic: &'static Topic) -> (Route, String) {
-    match topic.id.strip_prefix(own_decks::PREFIX) {
-        Some(deck) if content::is_own(topic) => (Route::Cards, link::write(&[("deck", deck.to_owned())])),
+    match topic.id.strip_prefix(decks::PREFIX) {
+        Some(deck) if content::is_own(topic) => (Route::Cards, query::write(&[("deck", deck.to_owned())])),
         _ => (Route::TopicCards(topic), String::new()),
     }
 }
 
 /// The query that leads to a card.
 pub fn card_query(id: &str) -> String {
-    link::write(&[("card", id.to_owned())])
+    query::write(&[("card", id.to_owned())])
 }
 
 /// The card that a link names, by its place in the order, and what could not be used.

@@ -1,8 +1,8 @@
 //! What is due, as the home page, the quiz and the page of progress count it.
 
 use crate::content::{self, Topic};
-use crate::store::{Progress, Standing};
-use crate::study::{Moment, Schedule, in_turn};
+use crate::study::progress::{Progress, Standing};
+use crate::study::scheduler::{Moment, Schedule, in_turn};
 
 /// The cards of all topics at a moment. New ones are those of the topics that the student learns, in turn. What was
 /// seen of the others stays known, and comes when it is due.
@@ -26,8 +26,8 @@ pub fn learnt(known: &[&'static Topic], aim: &[String]) -> Vec<&'static Topic> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::store::{Pace, Review};
-    use crate::study::Day;
+    use crate::study::progress::{Pace, Review};
+    use crate::study::scheduler::Day;
     use faultline_model::prng;
     use rand::RngExt;
 

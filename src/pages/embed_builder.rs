@@ -8,22 +8,22 @@ use web_sys::HtmlInputElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::browser;
 use crate::content::{self, Pack};
 use crate::labs::Knob;
-use crate::link;
-use crate::loading::{use_lessons, use_loading};
-use crate::pages::linked::use_linked;
-use crate::route::Route;
-use crate::site::{Link, Site, use_site};
-use crate::snippet::places::{PLACES, Place, Text};
-use crate::snippet::texts::{oembed_address, title};
-use crate::snippet::{Embedding, Framed, LOOKS, Look, goal_of, parse_height};
+use crate::pages::embed_snippet::markup::{oembed_address, title};
+use crate::pages::embed_snippet::platforms::{PLACES, Place, Text};
+use crate::pages::embed_snippet::{Embedding, Framed, LOOKS, Look, goal_of, parse_height};
+use crate::pages::query_state::use_linked;
+use crate::platform::browser;
+use crate::platform::loader::{use_lessons, use_loading};
+use crate::platform::navigation::{Link, Site, use_site};
+use crate::platform::query;
+use crate::platform::query_values::choice_word;
+use crate::platform::route::Route;
+use crate::ui::auto_iframe::PageFrame;
 use crate::ui::notice::link_notes;
-use crate::ui::page_frame::PageFrame;
-use crate::ui::panel::{nothing, once_running, select};
 use crate::ui::text_field::{Given, Read, TextField, sentence};
-use crate::values::choice_word;
+use crate::ui::widgets::{nothing, once_running, select};
 
 /// The value of a list's entry for what no other entry names.
 const AS_GIVEN: &str = "=";
@@ -197,7 +197,7 @@ fn framed(embedding: &Embedding, change: &Change) -> Html {
         <>
             { select("What to embed", options, chosen, on_select) }
             <TextField id="address" label="Or paste the link of a lab or a card" value="" {read} {on_give}
-                is_live=true chars_max={link::QUERY_MAX as u32} />
+                is_live=true chars_max={query::QUERY_MAX as u32} />
         </>
     }
 }
@@ -250,7 +250,7 @@ fn goal(embedding: &Embedding, lab: &'static str, change: &Change) -> Html {
         None => AS_GIVEN,
     };
     if chosen == AS_GIVEN {
-        options.push((AS_GIVEN.to_owned(), link::shortened(&embedding.goal)));
+        options.push((AS_GIVEN.to_owned(), query::shortened(&embedding.goal)));
     }
     let change = change.clone();
     let on_select = Callback::from(move |id: String| {
@@ -270,7 +270,7 @@ fn which_card(embedding: &Embedding, change: &Change) -> Html {
     let topics = topics.map(|topic| (topic.id.to_owned(), topic.title.to_owned())).collect();
     let prompt = |id: &str| {
         let line = content::prompts().iter().find(|line| line.id == id);
-        line.map_or_else(|| id.to_owned(), |line| link::shortened(&line.text))
+        line.map_or_else(|| id.to_owned(), |line| query::shortened(&line.text))
     };
     let cards = content::card_ids(topic.id).iter().map(|id| ((*id).to_owned(), prompt(id))).collect();
     let on_topic = {

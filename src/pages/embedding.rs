@@ -4,11 +4,11 @@
 
 use yew::prelude::*;
 
-use crate::browser;
-use crate::route::Route;
-use crate::site::{Link, use_site};
-use crate::snippet::Embedding;
-use crate::snippet::places::{PLACES, Place, Text};
+use crate::pages::embed_snippet::Embedding;
+use crate::pages::embed_snippet::platforms::{PLACES, Place, Text};
+use crate::platform::browser;
+use crate::platform::navigation::{Link, use_site};
+use crate::platform::route::Route;
 
 /// The lab of the examples: with five replicas, of which readers choose how many answer.
 const EXAMPLE: &str = "lab=quorum&n=5&locked=n&hidden=challenges";

@@ -2,11 +2,11 @@
 
 use yew::prelude::*;
 
-use crate::browser;
 use crate::content::{self, Term};
-use crate::link::{Fields, Note};
-use crate::route::Route;
-use crate::site::{Link, use_site};
+use crate::platform::browser;
+use crate::platform::navigation::{Link, use_site};
+use crate::platform::query::{Fields, Note};
+use crate::platform::route::Route;
 use crate::ui::notice::link_notes;
 use crate::ui::rich_text::definition;
 

@@ -2,13 +2,13 @@
 
 use yew::prelude::*;
 
-use super::back::BACK;
-use super::first_break::FirstBreak;
+use super::home_demo::view::FirstBreak;
+use super::welcome_back::BACK;
 use crate::content::{self, Pillar, Topic};
-use crate::kit::later::use_drawn;
-use crate::route::Route;
-use crate::site::Link;
-use crate::store::{Counts, Progress, use_progress};
+use crate::platform::navigation::Link;
+use crate::platform::route::Route;
+use crate::study::progress::{Counts, Progress, use_progress};
+use crate::ui::lazy::use_drawn;
 
 /// A part of the course: its name, what it is about, and its topics in teaching order.
 type Block = (&'static str, &'static str, &'static [&'static str]);

@@ -3,9 +3,9 @@
 use yew::prelude::*;
 
 use crate::content::{self, Lab};
-use crate::kit::hall::Hall;
-use crate::route::Route;
-use crate::site::Link;
+use crate::lab_kit::presenter::Hall;
+use crate::platform::navigation::Link;
+use crate::platform::route::Route;
 
 /// A lab's page.
 pub fn lab_page(lab: &Lab, view: fn() -> Html) -> Html {

@@ -7,19 +7,19 @@ use faultline_model::tick::{Tick, parse_duration};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::browser;
 use crate::content::{self, Figure, FigureControl};
-use crate::kit::later::use_drawn;
 use crate::labs::{self, PictureQuery};
-use crate::link;
-use crate::loading;
-use crate::route::Route;
-use crate::site::Link;
-use crate::ui::narrow::use_room;
-use crate::ui::panel::{changing, nothing};
-use crate::ui::play::time::{Time, use_time};
+use crate::platform::browser;
+use crate::platform::loader;
+use crate::platform::navigation::Link;
+use crate::platform::query;
+use crate::platform::route::Route;
+use crate::ui::lazy::use_drawn;
 use crate::ui::rich_text::rich_text;
-use crate::ui::words::{PAUSE, PLAY};
+use crate::ui::viewport::use_room;
+use crate::ui::widgets::{changing, nothing};
+use crate::viz::playback::tween::{Time, use_time};
+use crate::viz::strings::{PAUSE, PLAY};
 
 #[derive(Properties, PartialEq)]
 pub struct FigureProps {
@@ -34,7 +34,7 @@ pub fn LessonFigure(props: &FigureProps) -> Html {
     let FigureProps { figure, nth } = *props;
     let later = labs::picture(&figure.lab).expect("the build step checks the labs that texts name");
     let draw = use_drawn(later);
-    use_effect_with(&figure.lab, |lab| drop(loading::looks(lab)));
+    use_effect_with(&figure.lab, |lab| drop(loader::looks(lab)));
     let room = use_room();
     let first = use_state(|| browser::first_frame(nth));
     let chosen = use_state(|| value_of(&figure.query, figure.control.as_ref()));
@@ -44,7 +44,7 @@ pub fn LessonFigure(props: &FigureProps) -> Html {
     let picture = match (draw, &*first) {
         (Some(draw), _) => {
             let query = if figure.from_ms.is_some() { at_time(&query, time.at) } else { query.clone() };
-            draw(&PictureQuery { query: link::from_readable(&query), room })
+            draw(&PictureQuery { query: query::from_readable(&query), room })
         }
         (None, Some(frame)) => Html::VRef(frame.clone()),
         (None, None) => html! { <p class="waiting" role="status">{ "The picture is on its way …" }</p> },
@@ -67,7 +67,7 @@ pub fn LessonFigure(props: &FigureProps) -> Html {
             <div class="controls">
                 { from.map_or_else(nothing, |from| player(&time, from, end)) }
                 { setting(&id, figure, &chosen, &on_choose) }
-                <Link to={lab} query={link::from_readable(&query)}>{ "Open in the lab" }</Link>
+                <Link to={lab} query={query::from_readable(&query)}>{ "Open in the lab" }</Link>
             </div>
             <figcaption id={format!("{id}-caption")}>
                 <strong>{ format!("Figure {nth}.") }</strong>{ " " }{ rich_text(&figure.caption) }

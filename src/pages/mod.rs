@@ -1,43 +1,44 @@
 //! The pages, one file each.
 
-mod back;
+mod capacity_calculator;
 mod cards;
-mod class;
+mod class_results;
 mod decks;
-pub mod doubts;
+mod downloads;
 mod due;
 mod embed_builder;
+pub mod embed_snippet;
 mod embedding;
 mod exam;
-mod first_break;
 pub mod glossary;
-mod head;
 mod home;
+mod home_demo;
+mod interview_prep;
 mod lab;
 pub mod lesson_figure;
 mod lesson_text;
-mod linked;
+mod metadata;
+pub mod myths;
 mod not_found;
-mod pace;
-mod packages;
 mod play;
 mod practice;
 mod progress;
+mod protocol_editor;
+mod query_state;
 mod search;
-mod service;
 mod study;
+mod study_settings;
 mod teachers;
-mod tonight;
 mod topic;
-mod topic_boxes;
-mod write;
+mod topic_checkboxes;
+mod welcome_back;
 
 use yew::prelude::*;
 
 use crate::content::Pack;
-use crate::route::Route;
-use crate::store::{Above, Keeper};
-use crate::ui::keeping::keeping;
+use crate::platform::route::Route;
+use crate::study::progress::{Above, Keeper};
+use crate::ui::storage_warning::keeping;
 
 pub use lab::lab_page;
 pub use not_found::not_found;
@@ -52,7 +53,7 @@ pub fn reading_page(route: &Route) -> Option<Html> {
     let page = match route {
         Route::Topic(topic) => topic::topic_page(topic, Pack::Concept(topic).texts()?),
         Route::Glossary => html! { <glossary::Glossary /> },
-        Route::Doubts => html! { <doubts::Doubts texts={Pack::Doubts.texts()?} /> },
+        Route::Doubts => html! { <myths::Doubts texts={Pack::Doubts.texts()?} /> },
         Route::Search => html! { <search::Search /> },
         _ => not_found(&route.path()),
     };
@@ -73,7 +74,7 @@ pub fn studying_page(route: &Route) -> Option<Html> {
 /// The evening before an interview.
 pub fn tonight_page(route: &Route) -> Option<Html> {
     let texts = if *route == Route::Tonight { Pack::Tonight.texts()? } else { return None };
-    Some(html! { <Keeper above={Above(keeping)}><tonight::Tonight {texts} /></Keeper> })
+    Some(html! { <Keeper above={Above(keeping)}><interview_prep::Tonight {texts} /></Keeper> })
 }
 
 /// The page with what is kept of the answers.
@@ -94,7 +95,7 @@ pub fn examining_page(route: &Route) -> Option<Html> {
 
 /// The page for a service of the reader's own.
 pub fn service_page(route: &Route) -> Option<Html> {
-    (*route == Route::Service).then(|| html! { <service::ServicePage /> })
+    (*route == Route::Service).then(|| html! { <capacity_calculator::ServicePage /> })
 }
 
 /// The page for decks of the reader's own.
@@ -109,7 +110,7 @@ pub fn own_decks_page(route: &Route) -> Option<Html> {
 pub fn teaching_page(route: &Route) -> Option<Html> {
     let page = match route {
         Route::Teachers => html! { <teachers::TeachersPage /> },
-        Route::Class => html! { <class::ClassPage /> },
+        Route::Class => html! { <class_results::ClassPage /> },
         Route::Builder => html! { <embed_builder::EmbedBuilder /> },
         Route::Embedding => html! { <embedding::EmbeddingPage /> },
         _ => return None,
@@ -120,7 +121,7 @@ pub fn teaching_page(route: &Route) -> Option<Html> {
 /// The pages for servers that readers have written.
 pub fn writing_page(route: &Route) -> Option<Html> {
     match route {
-        Route::Write => Some(html! { <write::WritePage /> }),
+        Route::Write => Some(html! { <protocol_editor::WritePage /> }),
         Route::Play => Some(html! { <play::PlayPage /> }),
         _ => None,
     }

@@ -3,9 +3,9 @@
 use yew::prelude::*;
 
 use crate::content;
-use crate::link::shortened;
-use crate::route::Route;
-use crate::site::Link;
+use crate::platform::navigation::Link;
+use crate::platform::query::shortened;
+use crate::platform::route::Route;
 
 /// The page for paths that lead nowhere.
 pub fn not_found(path: &str) -> Html {

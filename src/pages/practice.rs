@@ -6,16 +6,16 @@
 use faultline_model::prng;
 use yew::prelude::*;
 
-use crate::browser;
 use crate::content::{self, Card, Kind, Pack, Topic};
-use crate::link::{self, Fields, Note};
-use crate::loading::use_loading;
-use crate::route::Route;
-use crate::site::{Link, Location, use_site};
-use crate::store::Review;
+use crate::platform::browser;
+use crate::platform::loader::use_loading;
+use crate::platform::navigation::{Link, Location, use_site};
+use crate::platform::query::{self, Fields, Note};
+use crate::platform::route::Route;
+use crate::study::progress::Review;
+use crate::ui::flashcard::Question;
 use crate::ui::notice::link_notes;
-use crate::ui::panel::{nothing, select};
-use crate::ui::question::Question;
+use crate::ui::widgets::{nothing, select};
 
 /// What a link asks for.
 #[derive(Debug, Clone, PartialEq)]
@@ -36,7 +36,7 @@ impl Asking {
         let template =
             fields.take_known("template", known, |id| format!("there is no card `{id}`; this is a question of all"));
         let seed = fields.take("seed", 1, |text| {
-            text.parse().map_err(|_| format!("a seed is a whole number such as 7, not `{}`", link::shortened(text)))
+            text.parse().map_err(|_| format!("a seed is a whole number such as 7, not `{}`", query::shortened(text)))
         });
         (Asking { topic, template, seed }, fields.finish(&["topic", "template", "seed"]))
     }
@@ -45,7 +45,7 @@ impl Asking {
         let topic = self.topic.map(|topic| ("topic", topic.id.to_owned()));
         let template = self.template.clone().map(|id| ("template", id));
         let seed = [("seed", self.seed.to_string())];
-        link::write(&topic.into_iter().chain(template).chain(seed).collect::<Vec<_>>())
+        query::write(&topic.into_iter().chain(template).chain(seed).collect::<Vec<_>>())
     }
 
     /// The topics of which it may ask.

@@ -6,21 +6,21 @@ use yew::prelude::*;
 
 use super::cards::cards_of;
 use super::due::schedule;
-use super::pace::pace;
-use crate::browser;
+use super::study_settings::pace;
 use crate::content::{self, Line, Pack, Topic};
-use crate::files::{self, Unread};
-use crate::loading::use_loading;
-use crate::own_decks::use_deck_keeper;
-use crate::route::Route;
-use crate::site::Link;
-use crate::store::{Counts, FILE_NAME, Progress, ProgressHandle, use_progress};
-use crate::study::ahead::reviews_a_day;
-use crate::study::{Moment, Schedule};
-use crate::ui::bars::bars;
-use crate::ui::calendar::{calendar, days_of_weeks};
-use crate::ui::panel::{hint, nothing};
+use crate::platform::browser;
+use crate::platform::file_import::{self, Unread};
+use crate::platform::loader::use_loading;
+use crate::platform::navigation::Link;
+use crate::platform::route::Route;
+use crate::study::decks::use_deck_keeper;
+use crate::study::progress::{Counts, FILE_NAME, Progress, ProgressHandle, use_progress};
+use crate::study::scheduler::forecast::reviews_a_day;
+use crate::study::scheduler::{Moment, Schedule};
 use crate::ui::table::{Row, head, table, text};
+use crate::ui::widgets::{hint, nothing};
+use crate::viz::chart::heatmap::{calendar, days_of_weeks};
+use crate::viz::chart::review_forecast::bars;
 
 const N_WEEKS: usize = 26;
 const N_DAYS_AHEAD: u32 = 30;
@@ -206,8 +206,8 @@ fn use_transfer(handle: &ProgressHandle, message: &UseStateSetter<String>) -> Ht
 
 /// The text of a backup, also where a spreadsheet has saved it again.
 async fn backup(file: &File) -> Result<String, Unread> {
-    let readers = files::readers().await?;
-    let bytes = files::bytes_of(&(readers.plain)(file.clone().into()).await).await?;
+    let readers = file_import::readers().await?;
+    let bytes = file_import::bytes_of(&(readers.plain)(file.clone().into()).await).await?;
     (readers.backup)(&bytes)
 }
 

@@ -2,11 +2,11 @@
 
 use yew::prelude::*;
 
-use super::doubts::doubt;
 use super::lesson_text::blocks;
+use super::myths::doubt;
 use crate::content::{self, Block, Texts, Topic, plain};
-use crate::route::Route;
-use crate::site::Link;
+use crate::platform::navigation::Link;
+use crate::platform::route::Route;
 use crate::ui::rich_text::definitions;
 
 /// A topic's page.

@@ -3,9 +3,9 @@
 use yew::prelude::*;
 
 use crate::content::{self, Evidence};
-use crate::link;
-use crate::route::Route;
-use crate::site::Link;
+use crate::platform::navigation::Link;
+use crate::platform::query;
+use crate::platform::route::Route;
 
 /// Opens the lab at the state that proves a statement.
 pub fn evidence_link(evidence: Option<&Evidence>) -> Html {
@@ -18,7 +18,7 @@ pub fn run_link(evidence: Option<&Evidence>, text: &'static str) -> Html {
     match run {
         Some((evidence, lab)) => html! {
             <p class="evidence">
-                <Link to={Route::Lab(lab)} query={link::from_readable(&evidence.scenario)} class="to-lab">
+                <Link to={Route::Lab(lab)} query={query::from_readable(&evidence.scenario)} class="to-lab">
                     { text }
                 </Link>
             </p>

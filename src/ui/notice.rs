@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use super::panel::message;
-use crate::link::Note;
+use super::widgets::message;
+use crate::platform::query::Note;
 
 /// A boxed note about `title`, read out when it appears.
 pub fn notice(title: &'static str, content: Html) -> Html {

@@ -8,9 +8,9 @@ use std::collections::BTreeSet;
 use yew::prelude::*;
 
 use crate::content::{self, Inline, Target, Term};
-use crate::link;
-use crate::route::{Route, doubt_query, term_query};
-use crate::site::Link;
+use crate::platform::navigation::Link;
+use crate::platform::query;
+use crate::platform::route::{Route, doubt_query, term_query};
 
 /// Running text.
 pub fn rich_text(text: &[Inline]) -> Html {
@@ -42,7 +42,7 @@ fn link_to(target: &Target, text: &[Inline]) -> Html {
         },
         Target::Lab(id, query) => match content::lab(id) {
             Some(lab) => {
-                html! { <Link to={Route::Lab(lab)} query={link::from_readable(query)} class="to-lab">{ shown }</Link> }
+                html! { <Link to={Route::Lab(lab)} query={query::from_readable(query)} class="to-lab">{ shown }</Link> }
             }
             None => shown,
         },

@@ -4,9 +4,9 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::link;
-use crate::route::Route;
-use crate::site::{Location, Site};
+use crate::platform::navigation::{Location, Site};
+use crate::platform::query;
+use crate::platform::route::Route;
 
 /// The search field.
 pub fn search_box(site: &Site) -> Html {
@@ -17,7 +17,7 @@ pub fn search_box(site: &Site) -> Html {
             let field = form.and_then(|form| form.query_selector("input").ok()?);
             let Some(field) = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) else { return };
             event.prevent_default();
-            let query = link::write(&[("q", field.value())]);
+            let query = query::write(&[("q", field.value())]);
             site.go.emit(Location { route: Route::Search, query });
         })
     };

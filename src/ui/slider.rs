@@ -6,7 +6,7 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::panel::changing;
+use super::widgets::changing;
 
 /// Whether a slider of the page is being dragged: its next value belongs to the same gesture.
 pub type Drag = Rc<Cell<bool>>;

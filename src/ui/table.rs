@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::panel::changing;
+use super::widgets::changing;
 
 /// A row: its name, then its cells.
 #[derive(Debug, Clone, Default)]

@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use super::panel::select;
-use crate::browser::{self, storage};
+use super::widgets::select;
+use crate::platform::browser::{self, storage};
 
 const KEY: &str = "faultline.theme";
 

@@ -12,9 +12,9 @@ mod parity;
 use faultline::app::{App, AppProps};
 use faultline::content::{self, LESSONS, PACKED, Pack, STORIES, take_lessons, take_story};
 use faultline::labs::EXHIBITS;
-use faultline::route::Route;
-use faultline::site::{Location, Root};
-use faultline::work;
+use faultline::platform::jobs;
+use faultline::platform::navigation::{Location, Root};
+use faultline::platform::route::Route;
 use faultline_model::job::Job;
 use faultline_model::parity::{EVALUATIONS, OVER_TIME, PLACED, PLANS, RUNS, SCENARIOS, placed_fingerprint};
 use faultline_model::parity::{down_bits, fingerprint, over_time_fingerprint, plan_fingerprint, run_fingerprint};
@@ -185,15 +185,15 @@ impl Job for Count {
 
 #[component]
 fn Counter() -> Html {
-    const WORDS: work::Words = work::Words { doing: "counting", stopped: "stopped", stop: "Stop", go_on: "Go on" };
+    const WORDS: jobs::Words = jobs::Words { doing: "counting", stopped: "stopped", stop: "Stop", go_on: "Go on" };
     let to = use_state(|| 5_000_000_000_u64);
-    let count = work::use_work(*to, || Some(Count { done: 0, to: *to }));
+    let count = jobs::use_work(*to, || Some(Count { done: 0, to: *to }));
     let outcome = count.output.map_or("none".to_owned(), |output| output.to_string());
     let onclick = Callback::from(move |_: MouseEvent| to.set(1_000));
     html! {
         <>
             <p class="outcome">{ outcome }</p>
-            { work::bar(&count.progress, &WORDS) }
+            { jobs::bar(&count.progress, &WORDS) }
             <button id="shorter" type="button" {onclick}>{ "Shorter" }</button>
         </>
     }

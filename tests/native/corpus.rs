@@ -7,7 +7,7 @@ use std::{env, fs};
 
 use faultline::content::{self, Block, Inline, Kind, Pack, Target};
 use faultline::labs::{self, EXHIBITS};
-use faultline::link;
+use faultline::platform::query;
 
 use crate::project;
 
@@ -47,7 +47,7 @@ fn known_links() -> BTreeSet<(String, String)> {
         let id = exhibit.lab.id;
         let presets = content::presets_of(id).iter().map(|preset| preset.scenario);
         let challenges = content::challenges_of(id).iter().map(|challenge| challenge.start);
-        links.extend(presets.chain(challenges).map(|readable| (id.to_owned(), link::from_readable(readable))));
+        links.extend(presets.chain(challenges).map(|readable| (id.to_owned(), query::from_readable(readable))));
         links.extend(exhibit.promised.iter().map(|(query, _)| (id.to_owned(), (*query).to_owned())));
     }
     for texts in Pack::all().into_iter().filter_map(Pack::texts) {
@@ -57,7 +57,7 @@ fn known_links() -> BTreeSet<(String, String)> {
         let refuting = cards.flat_map(|card| card.distractors.iter().map(|distractor| &distractor.refuted));
         let doubts = texts.doubts.iter().map(|doubt| &doubt.evidence);
         let evidence = proofs.chain(refuting).chain(doubts).flatten();
-        links.extend(evidence.map(|it| (it.lab.clone(), link::from_readable(&it.scenario))));
+        links.extend(evidence.map(|it| (it.lab.clone(), query::from_readable(&it.scenario))));
         texts.concept.iter().for_each(|block| add_links_of(block, &mut links));
     }
     links
@@ -65,7 +65,7 @@ fn known_links() -> BTreeSet<(String, String)> {
 
 fn add_links_of(block: &Block, links: &mut BTreeSet<(String, String)>) {
     if let Block::Figure(figure) = block {
-        links.insert((figure.lab.clone(), link::from_readable(&figure.query)));
+        links.insert((figure.lab.clone(), query::from_readable(&figure.query)));
     }
     block.texts().into_iter().for_each(|text| add_links_in(text, links));
 }
@@ -76,7 +76,7 @@ fn add_links_in(text: &[Inline], links: &mut BTreeSet<(String, String)>) {
             Inline::Text(_) | Inline::Code(_) => {}
             Inline::Emphasis(text) | Inline::Strong(text) => add_links_in(text, links),
             Inline::Link(Target::Lab(lab, query), _) => {
-                links.insert((lab.clone(), link::from_readable(query)));
+                links.insert((lab.clone(), query::from_readable(query)));
             }
             Inline::Link(_, words) => add_links_in(words, links),
         }

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::{env, fs};
 
 use faultline::content::{self, LABS, LESSONS};
-use faultline::embed;
 use faultline::labs::{self, EXHIBITS, KNOBS};
-use faultline::link::{QUERY_MAX, from_readable};
+use faultline::platform::embed;
+use faultline::platform::query::{QUERY_MAX, from_readable};
 
 use crate::project;
 use crate::reports;
@@ -31,7 +31,7 @@ fn the_script_of_a_frame_takes_the_same_parameters_as_the_program() {
     let frame = script("frame.js");
     assert_eq!(list(&frame, "OURS"), embed::KEYS);
     assert!(frame.replace('_', "").contains(&format!("const QUERYMAX = {QUERY_MAX};")));
-    let take = read("src/ui/take.rs");
+    let take = read("src/lab_kit/share.rs");
     assert!(frame.contains("const ASKED = -1;") && take.contains("const ASKED: i32 = -1;"));
 }
 

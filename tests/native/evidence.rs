@@ -5,11 +5,11 @@ use std::sync::LazyLock;
 use faultline::app::{App, AppProps};
 use faultline::content::{self, Block, Card, Challenge, Evidence, Figure, Inline, Kind, Target, plain};
 use faultline::labs::{self, Exhibit, Report};
-use faultline::link;
-use faultline::practice::Asked;
-use faultline::prerender::render;
-use faultline::route::Route;
-use faultline::site::{Location, Root};
+use faultline::platform::navigation::{Location, Root};
+use faultline::platform::query;
+use faultline::platform::route::Route;
+use faultline::ssg::render;
+use faultline::study::practice::Asked;
 use faultline_content::files::{Story, StoryStep};
 use faultline_content::words::Words;
 
@@ -140,7 +140,7 @@ fn exhibit(id: &str) -> &'static Exhibit {
 
 /// The report of an author's query.
 fn report(lab_id: &str, scenario: &str) -> Report {
-    reports::report(exhibit(lab_id), &link::from_readable(scenario))
+    reports::report(exhibit(lab_id), &query::from_readable(scenario))
 }
 
 /// What of a claim does not hold.
@@ -303,7 +303,7 @@ fn every_lab_link_in_a_text_opens_as_written_and_shows_the_figure_it_stands_on()
 
 /// The conditions of a challenge that its lab's page lists at a scenario, and whether it is solved there.
 fn marked(challenge: &Challenge, scenario: &str) -> (usize, bool) {
-    let query = link::from_readable(scenario);
+    let query = query::from_readable(scenario);
     let route = Route::Lab(&exhibit(challenge.lab).lab);
     let page = render::<App>(AppProps { root: Root::Relative("../../"), location: Location { route, query } });
     let elements = markup::parse(&page).expect("the page is well-formed");
@@ -359,7 +359,7 @@ fn a_preset_predicts_something_and_two_presets_are_never_the_same_run() {
     for exhibit in labs::EXHIBITS {
         let mut seen: Vec<(&str, String)> = Vec::new();
         for preset in content::presets_of(exhibit.lab.id) {
-            let canonical = (exhibit.canonical)(&link::from_readable(preset.scenario));
+            let canonical = (exhibit.canonical)(&query::from_readable(preset.scenario));
             let twin = seen.iter().find(|(_, other)| *other == canonical);
             assert!(twin.is_none(), "`{}` runs the same as {twin:?}", preset.id);
             seen.push((preset.id, canonical));

@@ -38,7 +38,7 @@ fn every_part_that_can_be_hidden_is_an_element_of_the_lab() {
             .iter()
             .filter(|file| {
                 file.path.starts_with(&own)
-                    || ["src/ui/", "src/kit/", "src/experiment/"].iter().any(|folder| file.path.starts_with(folder))
+                    || ["src/ui/", "src/viz/", "src/lab_kit/"].iter().any(|folder| file.path.starts_with(folder))
             })
             .map(|file| file.text.as_str())
             .collect();

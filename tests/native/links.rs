@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use faultline::content;
 use faultline::labs::{self, EXHIBITS, Exhibit};
-use faultline::link;
+use faultline::platform::query;
 use faultline_model::VERSION;
 use proptest::prelude::*;
 use proptest::sample::Index;
@@ -19,9 +19,9 @@ mod kept;
 
 /// The links of a lab that are known to be good: its default, its presets, those it promises.
 pub fn good_links(exhibit: &Exhibit) -> Vec<String> {
-    let presets = content::presets_of(exhibit.lab.id).iter().map(|preset| link::from_readable(preset.scenario));
+    let presets = content::presets_of(exhibit.lab.id).iter().map(|preset| query::from_readable(preset.scenario));
     let challenges =
-        content::challenges_of(exhibit.lab.id).iter().map(|challenge| link::from_readable(challenge.start));
+        content::challenges_of(exhibit.lab.id).iter().map(|challenge| query::from_readable(challenge.start));
     let promised = exhibit.promised.iter().map(|(query, _)| (*query).to_owned());
     std::iter::once(String::new()).chain(presets).chain(challenges).chain(promised).collect()
 }
@@ -143,7 +143,8 @@ fn the_corpus_holds_some_hundred_links_of_all_labs_and_every_version_has_its_fil
 #[test]
 fn hostile_links_open_with_a_note_and_say_something_sound() {
     let hostile = include_str!("../links/hostile.txt").lines().filter(|line| !line.starts_with('#'));
-    let long = ["x", "d", "do", "own", "w", "trace"].map(|key| format!("quorum?{key}={}", "9".repeat(link::QUERY_MAX)));
+    let long =
+        ["x", "d", "do", "own", "w", "trace"].map(|key| format!("quorum?{key}={}", "9".repeat(query::QUERY_MAX)));
     for line in hostile.map(str::to_owned).chain(long) {
         let (lab, query) = line.split_once('?').expect("a lab and a query");
         for exhibit in EXHIBITS.iter().filter(|exhibit| lab == "*" || lab == exhibit.lab.id) {

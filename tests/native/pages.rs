@@ -10,9 +10,9 @@ use std::sync::LazyLock;
 use faultline::app::{App, AppProps};
 use faultline::content::{self, Pack};
 use faultline::labs;
-use faultline::prerender::{Options, render};
-use faultline::route::Route;
-use faultline::site::{Location, Root};
+use faultline::platform::navigation::{Location, Root};
+use faultline::platform::route::Route;
+use faultline::ssg::{Options, render};
 use faultline_script::ladder;
 
 use crate::markup::{self, Element};

@@ -9,9 +9,9 @@ use std::path::{Path, PathBuf};
 
 use faultline::content;
 use faultline::labs::{EXHIBITS, Exhibit, PictureQuery};
-use faultline::link;
-use faultline::prerender::render;
-use faultline::ui::narrow::Room;
+use faultline::platform::query;
+use faultline::ssg::render;
+use faultline::ui::viewport::Room;
 use faultline_model::prng::{self, Fnv1a};
 use yew::prelude::*;
 
@@ -44,7 +44,7 @@ fn picture(exhibit: &'static Exhibit, query: &str) -> String {
 /// A lab's pictures by name: `default`, then its presets. One tag to a line, end tags behind what they end.
 fn named(exhibit: &'static Exhibit) -> Vec<(&'static str, String)> {
     let presets = content::presets_of(exhibit.lab.id).iter();
-    let presets = presets.map(|preset| (preset.id, link::from_readable(preset.scenario)));
+    let presets = presets.map(|preset| (preset.id, query::from_readable(preset.scenario)));
     let queries = std::iter::once((DEFAULT, String::new())).chain(presets);
     let lined = |svg: String| svg.replace("><", ">\n<").replace(">\n</", "></") + "\n";
     queries.map(|(name, query)| (name, lined(picture(exhibit, &query)))).collect()
@@ -176,7 +176,7 @@ fn systems_in_lessons_show_their_result() {
     });
     let mut n_figures = 0;
     for figure in figures {
-        let query = link::from_readable(&figure.query);
+        let query = query::from_readable(&figure.query);
         let report = (availability.report)(&query).text;
         let result = report.lines().find_map(|line| line.strip_prefix("Availability: ")).expect("it has a result");
         let shown = picture(availability, &query).replace('\u{a0}', " ");

@@ -45,7 +45,7 @@ const RULES: &[Rule] = &[
     Rule { name: "order never depends on chance: use a BTreeMap", applies: is_code, words: &["HashMap", "HashSet"] },
     Rule {
         name: "a view-model knows no Yew",
-        applies: |path| path.starts_with("src/labs/") && path.ends_with("/picture.rs"),
+        applies: |path| path.starts_with("src/labs/") && path.ends_with("/view_model.rs"),
         words: &["yew", "html!", "Html", "web_sys"],
     },
     Rule {
@@ -129,9 +129,7 @@ fn foreign_words() -> [String; 2] {
 }
 
 /// The modules of `src/` from the bottom to the top. Outside its tests, each names only those before it.
-const LAYERS: &str = "content link day browser values promise work route embed site loading files practice store study \
-                      own_decks exam ui export figure kit experiment living labs snippet pages parts needs app render \
-                      courses unfold prerender start program lib main";
+const LAYERS: &str = "content platform study ui viz lab_kit labs pages app ssg cli lib main";
 
 /// Where a module names one above itself: so no folders import each other, and `ui` knows no lab.
 fn upwards(path: &str, code: &str) -> Vec<Fault> {
@@ -302,13 +300,13 @@ fn every_rule_bites() {
     );
     check("crates/model/src/maths/chance.rs", "//! A chance.\npub struct Chance(f64);\n", expect![[""]]);
     check(
-        "src/labs/another_lab/picture.rs",
+        "src/labs/another_lab/view_model.rs",
         "use yew::prelude::*;\nuse crate::labs::availability::run;\nuse super::super::availability;\n",
         expect![[r#"
-            src/labs/another_lab/picture.rs:1: `yew`: a view-model knows no Yew
-            src/labs/another_lab/picture.rs:1: a file opens with its chapter, `//! …`
-            src/labs/another_lab/picture.rs:2: `labs::availability`: labs do not import each other
-            src/labs/another_lab/picture.rs:3: `super::super::availability`: labs do not import each other
+            src/labs/another_lab/view_model.rs:1: `yew`: a view-model knows no Yew
+            src/labs/another_lab/view_model.rs:1: a file opens with its chapter, `//! …`
+            src/labs/another_lab/view_model.rs:2: `labs::availability`: labs do not import each other
+            src/labs/another_lab/view_model.rs:3: `super::super::availability`: labs do not import each other
         "#]],
     );
     check(

@@ -1,13 +1,13 @@
 //! Verdicts that were once wrong, each with the run that showed it.
 
 use faultline::labs;
-use faultline::link;
+use faultline::platform::query;
 
 /// Whether the report of an author's query has these lines and not those.
 #[track_caller]
 fn check(lab: &str, query: &str, has: &[&str], lacks: &[&str]) {
     let exhibit = labs::exhibit(lab).expect(lab);
-    let text = (exhibit.report)(&link::from_readable(query)).text;
+    let text = (exhibit.report)(&query::from_readable(query)).text;
     for line in has {
         assert!(text.lines().any(|it| it == *line), "{lab}?{query} lacks `{line}`:\n{text}");
     }

@@ -10,13 +10,13 @@ use std::fmt::Write;
 
 use faultline::content;
 use faultline::labs::EXHIBITS;
-use faultline::link;
+use faultline::platform::query;
 
 /// The text that `reports.txt` must hold.
 pub fn reports() -> String {
     let mut text = String::new();
     for exhibit in EXHIBITS {
-        let presets = content::presets_of(exhibit.lab.id).iter().map(|preset| link::from_readable(preset.scenario));
+        let presets = content::presets_of(exhibit.lab.id).iter().map(|preset| query::from_readable(preset.scenario));
         let promised = exhibit.promised.iter().map(|(query, _)| (*query).to_owned());
         let mut queries: Vec<String> = std::iter::once(String::new()).chain(presets).chain(promised).collect();
         queries.dedup();

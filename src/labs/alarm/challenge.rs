@@ -4,9 +4,9 @@ use faultline_model::alarm::Settings;
 use faultline_model::tick::Tick;
 
 use super::run::Facts;
-use super::words;
-use crate::ui::challenges::Condition;
-use crate::values::{millionths, parse_percent};
+use super::strings;
+use crate::lab_kit::challenges::Condition;
+use crate::platform::query_values::{millionths, parse_percent};
 
 /// Marks one condition; none that this lab does not know.
 pub fn condition(name: &str, value: &str, settings: &Settings, facts: &Facts) -> Option<Condition> {
@@ -15,23 +15,23 @@ pub fn condition(name: &str, value: &str, settings: &Settings, facts: &Facts) ->
     let (words, is_met) = match name {
         "woken_max" => {
             let max = minutes()?;
-            (words::goal_woken(value, facts.called_after), facts.called_after.is_some_and(|after| after <= max))
+            (strings::goal_woken(value, facts.called_after), facts.called_after.is_some_and(|after| after <= max))
         }
         "rings_on_max" => {
             let is_met = facts.called_after.is_some() && facts.rang_on.unwrap_or_default() <= minutes()?;
-            (words::goal_rings_on(value, facts), is_met)
+            (strings::goal_rings_on(value, facts), is_met)
         }
-        "nothing_max" => (words::goal_nothing(value, facts.n_for_nothing), facts.n_for_nothing as u64 <= number()?),
-        "calls_max" => (words::goal_calls(value, facts.calls.len()), facts.calls.len() as u64 <= number()?),
-        "used_min" => (words::goal_used(value, facts.used_permille), facts.used_permille >= 10 * number()?),
-        "load_max" => (words::goal_load(value), u64::from(settings.per_hour) <= number()?),
+        "nothing_max" => (strings::goal_nothing(value, facts.n_for_nothing), facts.n_for_nothing as u64 <= number()?),
+        "calls_max" => (strings::goal_calls(value, facts.calls.len()), facts.calls.len() as u64 <= number()?),
+        "used_min" => (strings::goal_used(value, facts.used_permille), facts.used_permille >= 10 * number()?),
+        "load_max" => (strings::goal_load(value), u64::from(settings.per_hour) <= number()?),
         "objective_min" => {
             let allowed_ppm = 1_000_000 - millionths(parse_percent(value).ok()?);
-            (words::goal_objective(value), settings.allowed_ppm <= allowed_ppm)
+            (strings::goal_objective(value), settings.allowed_ppm <= allowed_ppm)
         }
         "outage_min" => {
             let min = minutes()?;
-            (words::goal_outage(value), facts.trouble.is_some_and(|[from, until]| until - from >= min))
+            (strings::goal_outage(value), facts.trouble.is_some_and(|[from, until]| until - from >= min))
         }
         _ => return None,
     };
@@ -42,10 +42,10 @@ pub fn condition(name: &str, value: &str, settings: &Settings, facts: &Facts) ->
 mod tests {
     use super::*;
     use crate::content::challenges_of;
-    use crate::kit::setting::{Config, Control};
+    use crate::lab_kit::setting::{Config, Control};
     use crate::labs::alarm::run::{facts, outcome};
     use crate::labs::alarm::settings::AlarmConfig;
-    use crate::link;
+    use crate::platform::query;
 
     /// Whether a control of the page can give this value: one that is typed can give any.
     fn is_offered(control: Control, text: &str) -> bool {
@@ -70,7 +70,7 @@ mod tests {
         assert_eq!(table.len(), challenges_of(AlarmConfig::LAB).len());
         for challenge in challenges_of(AlarmConfig::LAB) {
             let (_, moves) = table.iter().find(|(id, _)| *id == challenge.id).expect("a solution");
-            let mut config = AlarmConfig::from_query(&link::from_readable(challenge.start)).0;
+            let mut config = AlarmConfig::from_query(&query::from_readable(challenge.start)).0;
             for (key, text) in *moves {
                 let row = AlarmConfig::SETTINGS.iter().find(|row| row.key == *key).expect("a setting");
                 assert!(is_offered(row.value.control(&config), text), "{key}: {text}");

@@ -4,25 +4,25 @@
 //! drawn at a moment, `words` what it comes to, and `challenge` marks goals: all pure. The rest is Yew: the `drawing`,
 //! the `canvas` over its chart, the `view` of the page, and what is fetched later, `below` with the months of `quiet`.
 
-mod below;
-mod canvas;
 mod challenge;
-mod drawing;
-mod picture;
-mod quiet;
+mod curve_editor;
+mod false_alerts;
 mod run;
 mod settings;
+mod strings;
+mod svg;
+mod tabs;
 mod view;
-mod words;
+mod view_model;
 
 use yew::{Html, html};
 
 use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::kit::film_stage;
-use crate::kit::later::later;
-use crate::kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::timeline_page;
 use crate::labs::{self, Knob};
+use crate::ui::lazy::later;
 use settings::AlarmConfig;
 
 const LAB: Lab = content::rows::ALARM;
@@ -58,14 +58,14 @@ fn still(shown: &PictureQuery) -> Html {
 /// What can be hidden: the parts of the page by their class, each with its heading.
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
-    ("beside", film_stage::SETTINGS),
-    ("quiet", words::QUIET),
-    ("rules-file", words::EXPORT),
-    ("results", film_stage::RESULTS),
-    ("by-rule", words::BY_RULE),
-    ("slow", words::SLOW),
-    ("service", words::SERVICE),
-    ("alarms", words::ALARMS),
+    ("beside", timeline_page::SETTINGS),
+    ("quiet", strings::QUIET),
+    ("rules-file", strings::EXPORT),
+    ("results", timeline_page::RESULTS),
+    ("by-rule", strings::BY_RULE),
+    ("slow", strings::SLOW),
+    ("service", strings::SERVICE),
+    ("alarms", strings::ALARMS),
     labs::PREDICTIONS,
     labs::CHALLENGES,
     labs::TAKE,
@@ -75,6 +75,6 @@ fn report(query: &str) -> Report {
     let (config, notes) = AlarmConfig::from_query(query);
     let outcome = run::outcome(&config.run);
     let facts = run::facts(&config.run, &outcome);
-    let text = words::report(&config.run, &outcome, &facts, &run::quiet_months(&config.run));
+    let text = strings::report(&config.run, &outcome, &facts, &run::quiet_months(&config.run));
     Report { text, fingerprint: outcome.fingerprint(), notes }
 }

@@ -6,10 +6,10 @@ use faultline_model::alarm::{AlarmJob, AlarmOutcome, QuietMonths, RULES, Setting
 use faultline_model::job;
 use faultline_model::tick::Tick;
 
-use super::words;
-use crate::kit::newest::Newest;
-use crate::ui::diary;
-use crate::ui::film::Film;
+use super::strings;
+use crate::lab_kit::last_result::Newest;
+use crate::viz::playback::event_list;
+use crate::viz::playback::trace_index::Film;
 
 thread_local! {
     static NEWEST: Newest<Settings, AlarmOutcome> = const { Newest::none() };
@@ -67,14 +67,14 @@ pub fn film(settings: &Settings, outcome: &AlarmOutcome) -> Rc<Film> {
     let mut stops: Vec<(Tick, String)> =
         (1..=N_STOPS).map(|nth| (Tick(end.0 / N_STOPS * nth), String::new())).collect();
     for part in settings.curve.iter().filter(|part| part.from <= end) {
-        stops.push((part.from, words::fails(part.failing_ppm)));
+        stops.push((part.from, strings::fails(part.failing_ppm)));
     }
     for (rule, rings) in RULES.iter().zip(&outcome.rings) {
         for [from, until] in rings {
-            stops.push((*from, words::begins(rule)));
-            stops.extend((*until < end).then(|| (*until, words::ends(rule))));
+            stops.push((*from, strings::begins(rule)));
+            stops.extend((*until < end).then(|| (*until, strings::ends(rule))));
         }
     }
     stops.sort_by_key(|(at, _)| *at);
-    diary::film(stops, outcome.fingerprint(), end)
+    event_list::film(stops, outcome.fingerprint(), end)
 }

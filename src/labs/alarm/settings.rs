@@ -3,14 +3,14 @@
 use faultline_model::alarm::{Closed, Part, RULES, Settings};
 use faultline_model::tick::Tick;
 
-use super::words;
-use crate::kit::numbers::{A_SECOND, LOADS as OWN_LOADS, Number, Numbers, Piece};
-use crate::kit::setting::{
+use super::strings;
+use crate::lab_kit::prometheus_rules::percent;
+use crate::lab_kit::service_inputs::{A_SECOND, LOADS as OWN_LOADS, Number, Numbers, Piece};
+use crate::lab_kit::setting::{
     Choice, Config, Control, Count, Place, Seed, Setting, Span, Switch, Value, keeps_trace, place, row,
 };
-use crate::link::shortened;
-use crate::ui::prometheus::percent;
-use crate::values::{Choices, millionths, parse_percent, parse_span, parse_whole};
+use crate::platform::query::shortened;
+use crate::platform::query_values::{Choices, millionths, parse_percent, parse_span, parse_whole};
 
 /// Of a million requests, how many may fail, by the share that must succeed.
 const OBJECTIVES: Choices<u32> = &[("99", 10_000), ("99.5", 5_000), ("99.9", 1_000), ("99.95", 500), ("99.99", 100)];
@@ -80,7 +80,7 @@ const NUMBERS: Numbers<AlarmConfig> = Numbers {
     ],
     is_on: |of| of.is_by_second,
     begin: |of| of.set_per_s(of.per_s()),
-    result: |of| words::follows(&of.run),
+    result: |of| strings::follows(&of.run),
     instead_of: &["load"],
     with: &["objective"],
 };
@@ -112,20 +112,20 @@ impl Value<AlarmConfig> for Load {
 impl Config for AlarmConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("errors", words::ERRORS, &Errors),
-        row("load", words::LOAD, &Load),
+        row("errors", strings::ERRORS, &Errors),
+        row("load", strings::LOAD, &Load),
         row(
             "objective",
-            words::OBJECTIVE,
-            &Choice { place: place!(run.allowed_ppm), choices: OBJECTIVES, name: words::objective },
+            strings::OBJECTIVE,
+            &Choice { place: place!(run.allowed_ppm), choices: OBJECTIVES, name: strings::objective },
         ),
-        row("hour", words::RULES[0], &Switch { place: place!(run.has_rule[0]), is_inverted: false }),
-        row("six", words::RULES[1], &Switch { place: place!(run.has_rule[1]), is_inverted: false }),
-        row("ticket", words::RULES[2], &Switch { place: place!(run.has_rule[2]), is_inverted: false }),
-        row("short", words::SHORT, &Switch { place: place!(run.has_short), is_inverted: false }),
-        row("least", words::LEAST, &Count { place: LEAST, min: 1, max: |_| 10 }),
-        row("run", words::LENGTH, &Choice { place: place!(run.end), choices: LENGTHS, name: words::length }),
-        row("seed", words::SEED, &Seed { place: place!(run.seed) }),
+        row("hour", strings::RULES[0], &Switch { place: place!(run.has_rule[0]), is_inverted: false }),
+        row("six", strings::RULES[1], &Switch { place: place!(run.has_rule[1]), is_inverted: false }),
+        row("ticket", strings::RULES[2], &Switch { place: place!(run.has_rule[2]), is_inverted: false }),
+        row("short", strings::SHORT, &Switch { place: place!(run.has_short), is_inverted: false }),
+        row("least", strings::LEAST, &Count { place: LEAST, min: 1, max: |_| 10 }),
+        row("run", strings::LENGTH, &Choice { place: place!(run.end), choices: LENGTHS, name: strings::length }),
+        row("seed", strings::SEED, &Seed { place: place!(run.seed) }),
         row("at", "", &Span { place: AT, min: Tick::ZERO, max: LONGEST }),
     ];
 
@@ -157,7 +157,7 @@ impl Value<AlarmConfig> for Errors {
     }
 
     fn control(&self, _: &AlarmConfig) -> Control {
-        Control::Examples { examples: words::CURVES, other: words::OTHER_CURVE, label: words::CURVE }
+        Control::Examples { examples: strings::CURVES, other: strings::OTHER_CURVE, label: strings::CURVE }
     }
 }
 
@@ -205,7 +205,7 @@ fn fitting(settings: &Settings) -> Tick {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::session::testing;
+    use crate::lab_kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 
@@ -260,7 +260,7 @@ mod tests {
 
     #[test]
     fn every_example_is_in_the_notation() {
-        for (text, name) in words::CURVES {
+        for (text, name) in strings::CURVES {
             assert_eq!(parse_curve(text).map(|curve| show_curve(&curve)), Ok((*text).to_owned()), "{name}");
         }
     }

@@ -5,24 +5,24 @@ use std::rc::Rc;
 use faultline_model::alarm::AlarmOutcome;
 use yew::prelude::*;
 
-use super::below::{self, AlarmRun, AlarmVisit};
-use super::canvas::canvas;
-use super::drawing::Drawing;
+use super::curve_editor::canvas;
 use super::run::{Facts, facts, film, outcome};
 use super::settings::{AT, AlarmConfig};
-use crate::kit::drawers::CHALLENGES_DRAWER;
-use crate::kit::film_stage::{FilmParts, Plan, use_stage};
-use crate::kit::later::{later, use_later};
-use crate::kit::session::use_session;
-use crate::ui::film::Film;
-use crate::ui::narrow::{Room, use_room};
-use crate::ui::panel::nothing;
+use super::svg::Drawing;
+use super::tabs::{self, AlarmRun, AlarmVisit};
+use crate::lab_kit::session::use_session;
+use crate::lab_kit::tabs::CHALLENGES_DRAWER;
+use crate::lab_kit::timeline_page::{FilmParts, Plan, use_stage};
+use crate::ui::lazy::{later, use_later};
+use crate::ui::viewport::{Room, use_room};
+use crate::ui::widgets::nothing;
+use crate::viz::playback::trace_index::Film;
 
 static PLAN: Plan<AlarmConfig> =
     Plan { class: "simulated alarm", at: AT, chosen: &["errors", "load", "short"], on_end: CHALLENGES_DRAWER };
 
-later! { static PROMISES: AlarmVisit = alarm_below::alarm_promises(below::promises); }
-later! { static DRAWERS: AlarmVisit = alarm_below::alarm_drawers(below::drawers); }
+later! { static PROMISES: AlarmVisit = alarm_below::alarm_promises(tabs::promises); }
+later! { static DRAWERS: AlarmVisit = alarm_below::alarm_drawers(tabs::drawers); }
 
 /// A run, ready to be shown.
 struct DrawnAlarm {

@@ -6,8 +6,8 @@ use faultline_model::maths::chance::Chance;
 
 use super::run::AvailabilityRun;
 use super::settings::AvailabilityConfig;
-use super::words;
-use crate::ui::challenges::Condition;
+use super::strings;
+use crate::lab_kit::challenges::Condition;
 
 /// Marks one condition.
 pub fn condition(name: &str, value: &str, config: &AvailabilityConfig, run: &AvailabilityRun) -> Option<Condition> {
@@ -17,23 +17,23 @@ pub fn condition(name: &str, value: &str, config: &AvailabilityConfig, run: &Ava
         "availability_min" => {
             let goal = chance()?;
             let system = run.exact.as_ref().map_or(Chance::DOWN, |exact| exact.system);
-            (words::goal_availability(value), system.down <= goal.down)
+            (strings::goal_availability(value), system.down <= goal.down)
         }
         "components_max" => {
             let max: usize = value.parse().ok()?;
             let n = config.diagram.instances().len();
-            (words::goal_components(max, n), n <= max)
+            (strings::goal_components(max, n), n <= max)
         }
         "component_availability_max" => {
             let best = chance()?;
             let is_met = config.diagram.specs().values().map(Chance::of).all(|own| own.down >= best.down);
-            (words::goal_component(value), is_met)
+            (strings::goal_component(value), is_met)
         }
         "needs" => {
             let needed: Vec<&str> = value.split(',').map(str::trim).collect();
-            (words::goal_needs(&needed), needed.iter().all(|stem| is_needed(stem, config)))
+            (strings::goal_needs(&needed), needed.iter().all(|stem| is_needed(stem, config)))
         }
-        "beta_min" => (words::goal_beta(value), is_at_least(config.beta, limit()?)),
+        "beta_min" => (strings::goal_beta(value), is_at_least(config.beta, limit()?)),
         _ => return None,
     };
     Some(Condition { words, is_met })

@@ -6,11 +6,11 @@
 use faultline_model::diagram::{BlockPath, Diagram, Edit, Toward};
 use yew::prelude::*;
 
-use super::adding::{Spot, pluses};
-use super::outcome;
-use super::picture::{BoxVm, Direction, Face, PictureVm, picture};
-use super::words;
-use crate::browser;
+use super::add_block::{Spot, pluses};
+use super::result_label;
+use super::strings;
+use super::view_model::{BoxVm, Direction, Face, PictureVm, picture};
+use crate::platform::browser;
 
 #[derive(Properties, PartialEq)]
 pub struct DiagramPictureProps {
@@ -71,9 +71,9 @@ pub fn DiagramPicture(props: &DiagramPictureProps) -> Html {
                 on_select.emit(path.clone());
             })
         };
-        let name = props.diagram.block(&block.path).map(|it| words::block_name(&props.diagram, it, block.level == 1));
+        let name = props.diagram.block(&block.path).map(|it| strings::block_name(&props.diagram, it, block.level == 1));
         let is_weakest = matches!(&block.face, Face::Component(name) if props.weakest.contains(name));
-        let name = name.map(|name| if is_weakest { format!("{name}, {}", words::IMPROVE_FIRST) } else { name });
+        let name = name.map(|name| if is_weakest { format!("{name}, {}", strings::IMPROVE_FIRST) } else { name });
         html! {
             <g key={key(&block.path)} role="treeitem" class={classes!("block", (is_selected && props.is_chosen).then_some("selected"))}
                 tabindex={if is_selected { "0" } else { "-1" }} aria-selected={is_selected.to_string()}
@@ -88,18 +88,18 @@ pub fn DiagramPicture(props: &DiagramPictureProps) -> Html {
         _ if is_small(&vm) => "small",
         _ => "",
     };
-    let placed = outcome::place_with_ana(&vm, props.direction, &props.outcome);
+    let placed = result_label::place_with_ana(&vm, props.direction, &props.outcome);
     let [left, top, width, height] = placed.view;
     html! {
         <div class={classes!("picture", size)}>
             <svg width={width.to_string()} height={height.to_string()}
                 viewBox={format!("{left} {top} {width} {height}")} class="diagram">
-                { outcome::ana(&vm, props.direction) }
+                { result_label::ana(&vm, props.direction) }
                 { wires(&vm) }
-                <g ref={tree} role="tree" aria-label={words::PICTURE_LABEL} {onkeydown}>
+                <g ref={tree} role="tree" aria-label={strings::PICTURE_LABEL} {onkeydown}>
                     { for vm.blocks.iter().map(item) }
                 </g>
-                { outcome::drawn(&placed, props.direction, &props.outcome) }
+                { result_label::drawn(&placed, props.direction, &props.outcome) }
                 { for props.on_add.iter().map(|on_add| pluses(&props.diagram, &vm, props.direction, on_add)) }
             </svg>
         </div>
@@ -158,12 +158,12 @@ pub fn face(block: &BoxVm, diagram: &Diagram, weakest: &[String]) -> Html {
                 <>
                     { rect("box", 0) }
                     { text("name", middle, y + 24, shorten(&name.replace('_', " "), 14)) }
-                    { text("value", middle, y + 43, spec.map(|(_, spec)| words::spec_short(spec)).unwrap_or_default()) }
+                    { text("value", middle, y + 43, spec.map(|(_, spec)| strings::spec_short(spec)).unwrap_or_default()) }
                     if is_weakest {
                         <g class="weakest">
                             <rect x={(middle - 47).to_string()} y={(y - 10).to_string()} width="94" height="18" rx="9" />
                             { " " }
-                            <text x={middle.to_string()} y={(y + 3).to_string()}>{ words::IMPROVE_FIRST }</text>
+                            <text x={middle.to_string()} y={(y + 3).to_string()}>{ strings::IMPROVE_FIRST }</text>
                         </g>
                     } else {
                         <g></g>

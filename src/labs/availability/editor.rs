@@ -6,14 +6,14 @@ use faultline_model::diagram::{Block, Diagram, Edit, Name, NotationError, Part, 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::adding::new_part;
-use super::asks::{Ask, asks};
-use super::bench::Bench;
-use super::way::Way;
-use super::words;
-use crate::kit::fields::session_tools;
-use crate::ui::panel::{button, hint, nothing, select, tool};
+use super::add_block::new_part;
+use super::context::Bench;
+use super::input_mode::Way;
+use super::redundancy_prompts::{Ask, asks};
+use super::strings;
+use crate::lab_kit::controls::session_tools;
 use crate::ui::text_field::{Given, Read, TextField, sentence};
+use crate::ui::widgets::{button, hint, nothing, select, tool};
 
 /// What can be done with the selected block.
 pub fn toolbar(bench: &Bench) -> Html {
@@ -25,13 +25,13 @@ pub fn toolbar(bench: &Bench) -> Html {
         _ => Edit::Replicate { path: path.clone(), k: 1, n: 2 },
     };
     let edits = [
-        (words::ADD_AFTER, Edit::InsertAfter { path: path.clone(), part: part() }),
-        (words::ADD_BESIDE, Edit::AddBeside { path: path.clone(), part: part() }),
-        (words::REPLICATE, replicate),
-        (words::UNWRAP, Edit::Unwrap { path: path.clone() }),
-        (words::EARLIER, Edit::Move { path: path.clone(), toward: Toward::Start }),
-        (words::LATER, Edit::Move { path: path.clone(), toward: Toward::End }),
-        (words::REMOVE, Edit::Remove { path }),
+        (strings::ADD_AFTER, Edit::InsertAfter { path: path.clone(), part: part() }),
+        (strings::ADD_BESIDE, Edit::AddBeside { path: path.clone(), part: part() }),
+        (strings::REPLICATE, replicate),
+        (strings::UNWRAP, Edit::Unwrap { path: path.clone() }),
+        (strings::EARLIER, Edit::Move { path: path.clone(), toward: Toward::Start }),
+        (strings::LATER, Edit::Move { path: path.clone(), toward: Toward::End }),
+        (strings::REMOVE, Edit::Remove { path }),
     ];
     let edit_tool = |(name, edit): (&'static str, Edit)| {
         let is_possible = diagram.apply(&edit).is_ok();
@@ -39,10 +39,10 @@ pub fn toolbar(bench: &Bench) -> Html {
         tool(name, is_possible, Callback::from(move |_| on_edit.emit(edit.clone())))
     };
     html! {
-        <div class="toolbar" role="group" aria-label={words::TOOLBAR_LABEL}>
+        <div class="toolbar" role="group" aria-label={strings::TOOLBAR_LABEL}>
             <span class="tools">{ for edits.into_iter().map(edit_tool) }</span>
             <span class="tools">
-                { session_tools(&bench.session, words::RESET) }
+                { session_tools(&bench.session, strings::RESET) }
             </span>
         </div>
     }
@@ -64,7 +64,7 @@ pub fn notation_field(bench: &Bench) -> Html {
     };
     let value = bench.session.config.diagram.to_string();
     html! {
-        <TextField id="notation" label={words::NOTATION_LABEL} hint={words::NOTATION_HINT} {value} {read} {on_give}
+        <TextField id="notation" label={strings::NOTATION_LABEL} hint={strings::NOTATION_HINT} {value} {read} {on_give}
             is_live=true is_long=true />
     }
 }
@@ -84,7 +84,7 @@ fn pointer(text: &str, fault: &NotationError) -> Html {
             <code class="excerpt">
                 { format!("{before}{}", part(first..from)) }<mark>{ marked }</mark>{ format!("{}{after}", part(to..last)) }
             </code>
-            <span>{ words::notation_fault(from, fault) }</span>
+            <span>{ strings::notation_fault(from, fault) }</span>
         </>
     }
 }
@@ -95,14 +95,14 @@ pub fn block_editor(bench: &Bench) -> Html {
     let Some(block) = diagram.block(&bench.selection) else { return html! { <section hidden=true></section> } };
     let fields = match block {
         Block::Component(name) => component_fields(bench, name),
-        Block::Series(_) => html! { <p key="series">{ words::SERIES_HINT }</p> },
+        Block::Series(_) => html! { <p key="series">{ strings::SERIES_HINT }</p> },
         Block::Parallel(members) => counts(bench, 1, members.len(), false),
         Block::KOfN { k, members } => counts(bench, *k, members.len(), false),
         Block::Replicas { k, n, .. } => counts(bench, *k, usize::from(*n), true),
     };
     html! {
-        <section class="panel block-editor" aria-label={words::SELECTED}>
-            <h2><span class="kind">{ words::SELECTED }</span>{ " " }{ words::kind_name(block) }</h2>
+        <section class="panel block-editor" aria-label={strings::SELECTED}>
+            <h2><span class="kind">{ strings::SELECTED }</span>{ " " }{ strings::kind_name(block) }</h2>
             { fields }
         </section>
     }
@@ -112,7 +112,7 @@ pub fn block_editor(bench: &Bench) -> Html {
 pub fn questions(bench: &Bench) -> Html {
     let question = |(at, ask): (usize, Ask)| {
         let options =
-            (1..=ask.n).map(|needed| (needed.to_string(), words::answer(needed, ask.n, !ask.doubt.is_empty())));
+            (1..=ask.n).map(|needed| (needed.to_string(), strings::answer(needed, ask.n, !ask.doubt.is_empty())));
         let (options, needed) = (options.collect(), ask.needed.to_string());
         let class = if ask.needed == 1 && !ask.doubt.is_empty() { "doubtful" } else { "" };
         let (doubt, on_edit) = (ask.doubt, bench.on_edit.clone());
@@ -125,8 +125,8 @@ pub fn questions(bench: &Bench) -> Html {
     };
     let all = asks(&bench.session.config.diagram);
     html! {
-        <section class="panel asks-about" aria-label={words::ASKS} hidden={all.is_empty()}>
-            <h2>{ words::ASKS }</h2>
+        <section class="panel asks-about" aria-label={strings::ASKS} hidden={all.is_empty()}>
+            <h2>{ strings::ASKS }</h2>
             <ul>{ for all.into_iter().enumerate().map(question) }</ul>
         </section>
     }
@@ -143,11 +143,11 @@ fn counts(bench: &Bench, k: u8, n: usize, has_replicas: bool) -> Html {
     let edit_k = edit.clone();
     html! {
         <div key="counts" class="fields">
-            { number_field(bench, words::NEEDED, k, 1..=n, move |k| edit_k(k, n)) }
+            { number_field(bench, strings::NEEDED, k, 1..=n, move |k| edit_k(k, n)) }
             if has_replicas {
-                { number_field(bench, words::N_REPLICAS, n, 2..=64, move |n| edit(k, n)) }
+                { number_field(bench, strings::N_REPLICAS, n, 2..=64, move |n| edit(k, n)) }
             } else {
-                <p class="hint">{ words::of_members(n) }</p>
+                <p class="hint">{ strings::of_members(n) }</p>
             }
         </div>
     }
@@ -211,14 +211,14 @@ fn component_fields(bench: &Bench, name: &Name) -> Html {
     let spare = Part::New(diagram.fresh_name(name), spec.clone());
     let on_spare = act(Edit::AddBeside { path: bench.selection.clone(), part: spare });
     let on_remove = act(Edit::Remove { path: bench.selection.clone() });
-    let ways = Way::ALL.map(|way| (way.id().to_owned(), words::way(way).to_owned())).to_vec();
+    let ways = Way::ALL.map(|way| (way.id().to_owned(), strings::way(way).to_owned())).to_vec();
     html! {
         <div key={format!("component {name}")} class="fields">
             { name_field(bench, name) }
-            { select(words::SAID_AS, ways, way.id(), on_way) }
+            { select(strings::SAID_AS, ways, way.id(), on_way) }
             { value_field(bench, name, spec) }
-            { hint(words::same_as(spec, mttr)) }
-            <p class="tools">{ button(words::ADD_SPARE, on_spare) }{ button(words::REMOVE_IT, on_remove) }</p>
+            { hint(strings::same_as(spec, mttr)) }
+            <p class="tools">{ button(strings::ADD_SPARE, on_spare) }{ button(strings::REMOVE_IT, on_remove) }</p>
             { same_component(bench, diagram, name) }
         </div>
     }
@@ -246,7 +246,7 @@ fn name_field(bench: &Bench, name: &Name) -> Html {
     let on_give =
         Callback::from(move |given: Given| rename(&given.text).into_iter().for_each(|edit| on_edit.emit(edit)));
     html! {
-        <TextField id="block-name" label={words::NAME} value={words::shown(name)} {read} {on_give} chars_max=24 />
+        <TextField id="block-name" label={strings::NAME} value={strings::shown(name)} {read} {on_give} chars_max=24 />
     }
 }
 
@@ -264,9 +264,9 @@ fn value_field(bench: &Bench, name: &Name, spec: &Spec) -> Html {
             }
         })
     };
-    let hint = words::way_hint(Way::of(spec));
+    let hint = strings::way_hint(Way::of(spec));
     html! {
-        <TextField id="block-value" label={words::VALUE} {hint} value={spec.to_string()} {read} {on_give} is_live=true />
+        <TextField id="block-value" label={strings::VALUE} {hint} value={spec.to_string()} {read} {on_give} is_live=true />
     }
 }
 
@@ -277,7 +277,7 @@ fn same_component(bench: &Bench, diagram: &Diagram, name: &Name) -> Html {
         return nothing();
     }
     let names = others.iter().map(|other| (other.to_string(), other.to_string()));
-    let options = std::iter::once((String::new(), words::NO_OTHER.to_owned())).chain(names).collect();
+    let options = std::iter::once((String::new(), strings::NO_OTHER.to_owned())).chain(names).collect();
     let on_select = {
         let (bench, others) = (bench.clone(), others.clone());
         Callback::from(move |value: String| {
@@ -287,5 +287,5 @@ fn same_component(bench: &Bench, diagram: &Diagram, name: &Name) -> Html {
             }
         })
     };
-    select(words::SAME_COMPONENT, options, "", on_select)
+    select(strings::SAME_COMPONENT, options, "", on_select)
 }

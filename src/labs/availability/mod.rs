@@ -6,34 +6,34 @@
 //! `adding` to it, what the page `asks` about it, the `results`, the `panels`. The `outcome`
 //! stands where the path ends, and the `days` of a year repeat it. Lessons show the diagram `still`.
 
-mod adding;
-mod asks;
-mod below;
-mod bench;
+mod add_block;
 mod challenge;
-mod days;
+mod context;
 mod diagram;
+mod downtime_days;
 mod editor;
-mod outcome;
+mod input_mode;
 mod panels;
-mod picture;
+mod redundancy_prompts;
+mod result_label;
 mod results;
 mod run;
 mod settings;
-mod still;
+mod simulated_year;
+mod static_view;
+mod strings;
+mod tabs;
 mod view;
-mod way;
-mod words;
-mod year;
+mod view_model;
 
 use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::kit::later::later;
-use crate::kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
-use picture::Direction;
+use crate::ui::lazy::later;
 use run::AvailabilityRun;
 use settings::AvailabilityConfig;
+use view_model::Direction;
 use yew::{Html, html};
 
 const LAB: Lab = content::rows::AVAILABILITY;
@@ -59,19 +59,19 @@ later! { pub static PICTURE: PictureQuery = availability_picture::availability_s
 /// The picture of a scenario, to look at.
 fn still(shown: &PictureQuery) -> Html {
     let direction = if shown.room.is_narrow { Direction::Down } else { Direction::Across };
-    still::still_picture(&AvailabilityConfig::from_query(&shown.query).0, direction)
+    static_view::still_picture(&AvailabilityConfig::from_query(&shown.query).0, direction)
 }
 
 /// What can be hidden: the parts of the page by their class, each with its heading.
 const PARTS: &[Knob] = &[
-    ("toolbar", words::TOOLBAR_LABEL),
-    ("block-editor", words::SELECTED),
-    ("results", words::RESULT),
-    ("improve", words::IMPROVE),
-    ("year", words::YEAR),
-    ("replicas", words::REPLICAS),
-    ("rhythms", words::RHYTHM),
-    ("nines", words::NINES),
+    ("toolbar", strings::TOOLBAR_LABEL),
+    ("block-editor", strings::SELECTED),
+    ("results", strings::RESULT),
+    ("improve", strings::IMPROVE),
+    ("year", strings::YEAR),
+    ("replicas", strings::REPLICAS),
+    ("rhythms", strings::RHYTHM),
+    ("nines", strings::NINES),
     labs::PREDICTIONS,
     labs::CHALLENGES,
     labs::TAKE,
@@ -80,5 +80,5 @@ const PARTS: &[Knob] = &[
 fn report(query: &str) -> Report {
     let (config, notes) = AvailabilityConfig::from_query(query);
     let run = AvailabilityRun::of(&config);
-    Report { text: words::report(&config, &run), fingerprint: run.fingerprint(), notes }
+    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), notes }
 }

@@ -7,15 +7,15 @@ use faultline_model::maths::rhythm::{reliability, same_availability};
 use faultline_model::tick::{Period, Tick};
 use yew::prelude::*;
 
-use super::bench::Bench;
+use super::context::Bench;
 use super::run::{AvailabilityRun, common_cause};
-use super::words;
-use crate::kit::fields::field;
-use crate::ui::number::significant;
-use crate::ui::panel::{hint, nothing, panel, paragraph, select, status};
+use super::strings;
+use crate::lab_kit::controls::field;
+use crate::platform::query_values::parse_percent;
+use crate::ui::format::significant;
 use crate::ui::slider::{Slider, slider};
 use crate::ui::table::{Row, head, row, table, text};
-use crate::values::parse_percent;
+use crate::ui::widgets::{hint, nothing, panel, paragraph, select, status};
 
 /// Which component to improve first, and what a common cause takes away.
 pub fn improve(bench: &Bench, run: &AvailabilityRun) -> Html {
@@ -23,15 +23,15 @@ pub fn improve(bench: &Bench, run: &AvailabilityRun) -> Html {
     let ranks = 1..=exact.components.len();
     let by_rank = ranks.flat_map(|rank| exact.components.iter().filter(move |component| component.gain_rank == rank));
     let component = |component: &ComponentResult| {
-        row(words::component_name(component), vec![words::gain(component), significant(component.importance)])
+        row(strings::component_name(component), vec![strings::gain(component), significant(component.importance)])
     };
-    let columns = head(&[words::COMPONENT, words::GAIN, words::IMPORTANCE]);
+    let columns = head(&[strings::COMPONENT, strings::GAIN, strings::IMPORTANCE]);
     panel(
         "improve",
-        words::IMPROVE,
+        strings::IMPROVE,
         vec![
-            table(words::IMPROVE, &columns, by_rank.map(component).collect()),
-            hint(words::IMPROVE_HINT),
+            table(strings::IMPROVE, &columns, by_rank.map(component).collect()),
+            hint(strings::IMPROVE_HINT),
             beta_field(bench, exact),
         ],
     )
@@ -49,11 +49,11 @@ fn beta_field(bench: &Bench, exact: &Evaluation) -> Html {
         })
     };
     let (value, shown) = (beta.to_string(), format!("{beta} %"));
-    let beta = Slider { id: "beta", label: words::BETA_LABEL, min: 0, max: 100, value, shown };
+    let beta = Slider { id: "beta", label: strings::BETA_LABEL, min: 0, max: 100, value, shown };
     html! {
         <>
             { slider(beta, &bench.session.drag, on_slide) }
-            { hint(words::beta_hint(exact.groups.len())) }
+            { hint(strings::beta_hint(exact.groups.len())) }
         </>
     }
 }
@@ -64,21 +64,21 @@ pub fn replicas(bench: &Bench) -> Html {
     let names = config.diagram.names();
     let Some(name) = config.chosen_part().or_else(|| names.first().cloned()) else { return nothing() };
     let own = config.diagram.spec(&name).map_or(Chance::UP, Chance::of);
-    let target = words::target(config);
+    let target = strings::target(config);
     let answer = replicas_for_target(own, config.needed, common_cause(config), target);
     let count = |(n, chance): &(u8, Chance)| {
-        let reached = if chance.down <= target.down { words::REACHED } else { "" };
-        row(words::k_of_n(config.needed, *n), vec![words::percent(*chance), reached.to_owned()])
+        let reached = if chance.down <= target.down { strings::REACHED } else { "" };
+        row(strings::k_of_n(config.needed, *n), vec![strings::percent(*chance), reached.to_owned()])
     };
-    let columns = head(&[words::N_REPLICAS, super::LAB.title, words::TARGET]);
+    let columns = head(&[strings::N_REPLICAS, super::LAB.title, strings::TARGET]);
     panel(
         "replicas",
-        words::REPLICAS,
+        strings::REPLICAS,
         vec![
             replicas_fields(bench, &name, names),
-            status(words::replicas_needed(answer.needed, &name, config.needed, config)),
-            table(words::REPLICAS, &columns, answer.table.iter().map(count).collect()),
-            hint(words::replicas_hint(config)),
+            status(strings::replicas_needed(answer.needed, &name, config.needed, config)),
+            table(strings::REPLICAS, &columns, answer.table.iter().map(count).collect()),
+            hint(strings::replicas_hint(config)),
         ],
     )
 }
@@ -94,7 +94,7 @@ fn replicas_fields(bench: &Bench, name: &Name, names: Vec<Name>) -> Html {
     };
     html! {
         <div class="fields inline">
-            { select(words::COMPONENT, parts, name.as_str(), on_part) }
+            { select(strings::COMPONENT, parts, name.as_str(), on_part) }
             { field(&bench.session, "need") }
             { field(&bench.session, "target") }
         </div>
@@ -109,18 +109,18 @@ pub fn rhythms(run: &AvailabilityRun) -> Html {
         Some(rhythm) => {
             let month = reliability(rhythm.mtbf, Tick::MONTH);
             let times = [rhythm.mttr, rhythm.mtbf].map(|tick| tick.to_string());
-            row(name, times.into_iter().chain([words::percent_rounded(month)]).collect())
+            row(name, times.into_iter().chain([strings::percent_rounded(month)]).collect())
         }
-        None => row(name, vec![words::NONE.to_owned(); 3]),
+        None => row(name, vec![strings::NONE.to_owned(); 3]),
     };
-    let columns = head(&[words::OUTAGES, words::MTTR_EACH, words::MTBF_BETWEEN, words::MONTH_WITHOUT]);
+    let columns = head(&[strings::OUTAGES, strings::MTTR_EACH, strings::MTBF_BETWEEN, strings::MONTH_WITHOUT]);
     panel(
         "rhythms",
-        words::RHYTHM,
+        strings::RHYTHM,
         vec![
-            paragraph(words::rhythm_sentence(system)),
-            table(words::RHYTHM, &columns, words::RATES.into_iter().map(rate).collect()),
-            hint(words::RHYTHM_HINT),
+            paragraph(strings::rhythm_sentence(system)),
+            table(strings::RHYTHM, &columns, strings::RATES.into_iter().map(rate).collect()),
+            hint(strings::RHYTHM_HINT),
         ],
     )
 }
@@ -129,22 +129,22 @@ pub fn rhythms(run: &AvailabilityRun) -> Html {
 pub fn nines(run: &AvailabilityRun) -> Html {
     let system = run.exact.as_ref().ok().map(|exact| exact.system);
     let nines = |n: u32| {
-        let chance = Chance::from_down(words::tenth_to_the(n));
-        let is_here = system.is_some_and(|system| words::whole_nines(system) == Some(n));
+        let chance = Chance::from_down(strings::tenth_to_the(n));
+        let is_here = system.is_some_and(|system| strings::whole_nines(system) == Some(n));
         Row {
             class: if is_here { "here" } else { "" },
-            name: text(words::nines_row(chance, is_here)),
-            cells: Period::ALL.map(|period| text(words::nines_cell(n, chance, period))).to_vec(),
+            name: text(strings::nines_row(chance, is_here)),
+            cells: Period::ALL.map(|period| text(strings::nines_cell(n, chance, period))).to_vec(),
         }
     };
-    let periods = Period::ALL.map(|period| text(words::per(period)));
+    let periods = Period::ALL.map(|period| text(strings::per(period)));
     let columns: Vec<Html> = std::iter::once(text(super::LAB.title)).chain(periods).collect();
     panel(
         "nines",
-        words::NINES,
+        strings::NINES,
         vec![
-            table(words::NINES, &columns, (1..=6).map(nines).collect()),
-            hint(format!("{} {}", words::NINES_HINT, words::YEAR_CONVENTION)),
+            table(strings::NINES, &columns, (1..=6).map(nines).collect()),
+            hint(format!("{} {}", strings::NINES_HINT, strings::YEAR_CONVENTION)),
         ],
     )
 }

@@ -8,9 +8,9 @@ use yew::prelude::*;
 
 use super::run::{AvailabilityRun, shared};
 use super::settings::AvailabilityConfig;
-use super::words;
-use crate::ui::panel::{changing, fault, hint, panel};
+use super::strings;
 use crate::ui::table::{head, row, table};
+use crate::ui::widgets::{changing, fault, hint, panel};
 
 /// The result.
 pub fn results(config: &AvailabilityConfig, run: &Rc<AvailabilityRun>) -> Html {
@@ -21,26 +21,26 @@ pub fn results(config: &AvailabilityConfig, run: &Rc<AvailabilityRun>) -> Html {
     let remarks = html! {
         <ul class="remarks">
             { for shared(&config.diagram).into_iter().map(|(name, n)| html! {
-                <li key={name.clone()}>{ words::shared_remark(&name, n) }</li>
+                <li key={name.clone()}>{ strings::shared_remark(&name, n) }</li>
             }) }
         </ul>
     };
-    panel("results", words::RESULT, vec![result, remarks])
+    panel("results", strings::RESULT, vec![result, remarks])
 }
 
 fn headline(config: &AvailabilityConfig, exact: &Evaluation) -> Html {
     let system = exact.system;
-    let is_met = words::is_met(system, config);
-    let row = |period| row(words::per(period), vec![words::downtime(system, period)]);
+    let is_met = strings::is_met(system, config);
+    let row = |period| row(strings::per(period), vec![strings::downtime(system, period)]);
     html! {
         <>
             <p class="headline" role="status">
-                <output>{ changing(words::percent(system)) }</output>
-                { changing(words::nines_sentence(system)) }
+                <output>{ changing(strings::percent(system)) }</output>
+                { changing(strings::nines_sentence(system)) }
             </p>
-            <p class={if is_met { "verdict met" } else { "verdict missed" }}>{ changing(words::target_verdict(system, config)) }</p>
-            { table(words::DOWNTIME, &head(&[words::PERIOD, words::DOWNTIME]), Period::ALL.map(row).to_vec()) }
-            { hint(words::YEAR_CONVENTION) }
+            <p class={if is_met { "verdict met" } else { "verdict missed" }}>{ changing(strings::target_verdict(system, config)) }</p>
+            { table(strings::DOWNTIME, &head(&[strings::PERIOD, strings::DOWNTIME]), Period::ALL.map(row).to_vec()) }
+            { hint(strings::YEAR_CONVENTION) }
         </>
     }
 }

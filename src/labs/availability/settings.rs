@@ -4,10 +4,10 @@ use faultline_model::decimal::Decimal;
 use faultline_model::diagram::{Diagram, Name};
 use faultline_model::tick::{Tick, parse_duration};
 
-use super::words;
-use crate::kit::setting::{Config, Control, FIELD, Percent, Seed, Setting, Text, Value, keeps_trace, place, row};
-use crate::link::shortened;
-use crate::values::{ours, parse_count, parse_percent};
+use super::strings;
+use crate::lab_kit::setting::{Config, Control, FIELD, Percent, Seed, Setting, Text, Value, keeps_trace, place, row};
+use crate::platform::query::shortened;
+use crate::platform::query_values::{ours, parse_count, parse_percent};
 
 /// How many replicas a service can need, when counting how many reach the target.
 const COUNTS: [&str; 5] = ["1", "2", "3", "4", "5"];
@@ -59,7 +59,7 @@ impl Config for AvailabilityConfig {
     const SETTINGS: &'static [Setting<Self>] = &[
         row(
             "d",
-            words::NOTATION_LABEL,
+            strings::NOTATION_LABEL,
             &Text {
                 place: place!(diagram),
                 parse: parse_diagram,
@@ -69,18 +69,18 @@ impl Config for AvailabilityConfig {
         ),
         row(
             "beta",
-            words::BETA_LABEL,
+            strings::BETA_LABEL,
             &Text { place: place!(beta), parse: parse_percent, show: Decimal::to_string, control: Control::Elsewhere },
         ),
         row(
             "mttr",
-            words::MTTR_LABEL,
+            strings::MTTR_LABEL,
             &Text { place: place!(mttr), parse: parse_mttr, show: |mttr| mttr.compact(), control: FIELD },
         ),
-        row("target", words::TARGET_PERCENT, &Percent { place: place!(target) }),
-        row("part", words::COMPONENT, &Part),
-        row("need", words::NEEDED, &Needed),
-        row("seed", words::SEED_LABEL, &Seed { place: place!(seed) }),
+        row("target", strings::TARGET_PERCENT, &Percent { place: place!(target) }),
+        row("part", strings::COMPONENT, &Part),
+        row("need", strings::NEEDED, &Needed),
+        row("seed", strings::SEED_LABEL, &Seed { place: place!(seed) }),
     ];
 
     keeps_trace!(trace);
@@ -139,8 +139,8 @@ impl Value<AvailabilityConfig> for Needed {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::session::testing;
-    use crate::link;
+    use crate::lab_kit::session::testing;
+    use crate::platform::query;
     use expect_test::expect;
     use proptest::prelude::*;
 
@@ -172,7 +172,7 @@ mod tests {
 
     #[test]
     fn a_link_does_not_name_a_component_that_an_edit_took_away() {
-        let (config, _) = AvailabilityConfig::from_query(&link::from_readable("d=a 99% > b 99%&part=b"));
+        let (config, _) = AvailabilityConfig::from_query(&query::from_readable("d=a 99% > b 99%&part=b"));
         let edited = AvailabilityConfig { diagram: ours("a 99%"), ..config };
         assert_eq!(edited.to_query(), "d=a+99%25");
     }

@@ -7,27 +7,27 @@ use faultline_model::maths::chance::Chance;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
-use super::adding::{self, Spot};
-use super::below::{self, AvailabilityVisit};
-use super::bench::Bench;
-use super::days::days;
+use super::add_block::{self, Spot};
+use super::context::Bench;
 use super::diagram::DiagramPicture;
+use super::downtime_days::days;
 use super::editor::{block_editor, notation_field, questions, toolbar};
-use super::outcome;
-use super::picture::Direction;
+use super::result_label;
 use super::results::results;
 use super::run::AvailabilityRun;
 use super::settings::AvailabilityConfig;
-use super::words;
-use crate::browser;
-use crate::kit::drawers::CHALLENGES_DRAWER;
-use crate::kit::frame::{Page, use_frame};
-use crate::kit::later::{later, use_later};
-use crate::kit::session::use_session;
-use crate::kit::story::use_story;
-use crate::ui::panel::hint;
+use super::strings;
+use super::tabs::{self, AvailabilityVisit};
+use super::view_model::Direction;
+use crate::lab_kit::layout::{Page, use_frame};
+use crate::lab_kit::session::use_session;
+use crate::lab_kit::story::use_story;
+use crate::lab_kit::tabs::CHALLENGES_DRAWER;
+use crate::platform::browser;
+use crate::ui::lazy::{later, use_later};
+use crate::ui::widgets::hint;
 
-later! { static DRAWERS: AvailabilityVisit = availability_below::availability_drawers(below::drawers); }
+later! { static DRAWERS: AvailabilityVisit = availability_below::availability_drawers(tabs::drawers); }
 
 /// The lab.
 #[component]
@@ -73,7 +73,7 @@ pub fn AvailabilityLab() -> Html {
     let system = run.exact.as_ref().ok().map(|exact| exact.system);
     let before = use_before(system);
     let weakest: Vec<String> = match &run.exact {
-        Ok(exact) => words::weakest(exact).map(ToString::to_string).collect(),
+        Ok(exact) => strings::weakest(exact).map(ToString::to_string).collect(),
         Err(_) => Vec::new(),
     };
     // If that is each of them, it says nothing.
@@ -98,7 +98,7 @@ pub fn AvailabilityLab() -> Html {
     let stage = html! {
         <div class="squared">
             <DiagramPicture diagram={config.diagram.clone()} {direction} selection={selected} {is_chosen}
-                outcome={outcome::lines(system)} {weakest} on_select={bench.on_select.clone()}
+                outcome={result_label::lines(system)} {weakest} on_select={bench.on_select.clone()}
                 on_edit={bench.on_edit.clone()} {on_add} />
             { for system.map(|system| days(system, before.unwrap_or(system), direction)) }
         </div>
@@ -106,16 +106,16 @@ pub fn AvailabilityLab() -> Html {
     let controls = html! {
         <>
             { match &*spot {
-                Some(spot) => adding::kinds(&bench, spot, on_close),
+                Some(spot) => add_block::kinds(&bench, spot, on_close),
                 None if is_chosen => block_editor(&bench),
-                None => hint(words::PRESS),
+                None => hint(strings::PRESS),
             } }
             { for is_own.then(|| questions(&bench)) }
         </>
     };
     let page = Page {
         class: "availability",
-        names: [words::PICTURE_LABEL, words::BESIDE],
+        names: [strings::PICTURE_LABEL, strings::BESIDE],
         story: story.view(&session, None, on_end),
         fingerprint: Some(&|| run.fingerprint()),
         stage,
@@ -130,11 +130,11 @@ pub fn AvailabilityLab() -> Html {
 fn changing(bench: &Bench, refusal: &str, run: &Rc<AvailabilityRun>) -> Html {
     html! {
         <div class="bench changing">
-            <section class="stage" aria-label={words::CHANGE}>
+            <section class="stage" aria-label={strings::CHANGE}>
                 { toolbar(bench) }
                 <p class="refusal" role="status">{ refusal }</p>
                 { notation_field(bench) }
-                <p class="hint keys">{ words::PICTURE_HINT }</p>
+                <p class="hint keys">{ strings::PICTURE_HINT }</p>
             </section>
             { results(&bench.session.config, run) }
         </div>

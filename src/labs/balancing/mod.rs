@@ -4,18 +4,18 @@
 //! they come to, and `challenge` marks goals. The rest is Yew: the `view` with the picture of one rule and the
 //! comparison of all, and what stands `below`, among it the rate limits.
 
-mod below;
 mod challenge;
 mod run;
 mod settings;
+mod strings;
+mod tabs;
 mod view;
-mod words;
 
 use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::kit::later::later;
-use crate::kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
+use crate::ui::lazy::later;
 use run::BalancingRun;
 use settings::BalancingConfig;
 use yew::{Html, html};
@@ -53,10 +53,10 @@ fn still(shown: &PictureQuery) -> Html {
 
 /// What can be hidden: the parts of the page by their class, each with its heading.
 const PARTS: &[Knob] = &[
-    ("beside", words::BESIDE),
-    ("compared", words::COMPARED),
-    ("limits", words::LIMITS),
-    ("more", words::SETTINGS),
+    ("beside", strings::BESIDE),
+    ("compared", strings::COMPARED),
+    ("limits", strings::LIMITS),
+    ("more", strings::SETTINGS),
     labs::PREDICTIONS,
     labs::CHALLENGES,
     labs::TAKE,
@@ -65,5 +65,5 @@ const PARTS: &[Knob] = &[
 fn report(query: &str) -> Report {
     let (config, notes) = BalancingConfig::from_query(query);
     let run = BalancingRun::of(&config);
-    Report { text: words::report(&config, &run), fingerprint: run.fingerprint(), notes }
+    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), notes }
 }

@@ -3,11 +3,13 @@
 use faultline_model::queueing::{Paced, Rule, Setup, Work};
 use faultline_model::tick::Tick;
 
-use super::words;
-use crate::kit::numbers::{self, LOADS, Number, Numbers, PerSecond, Piece, TIMEOUTS_MS, WORKS_MS, of_ms, to_ms};
-use crate::kit::setting::{Choice, Config, Place, Seed, Setting, Span, Whole, keeps_trace, place, row};
-use crate::link::Fields;
-use crate::values::Choices;
+use super::strings;
+use crate::lab_kit::service_inputs::{
+    self, LOADS, Number, Numbers, PerSecond, Piece, TIMEOUTS_MS, WORKS_MS, of_ms, to_ms,
+};
+use crate::lab_kit::setting::{Choice, Config, Place, Seed, Setting, Span, Whole, keeps_trace, place, row};
+use crate::platform::query::Fields;
+use crate::platform::query_values::Choices;
 
 /// The rules, in the order in which they are compared.
 pub const RULES: Choices<Rule> = &[
@@ -152,8 +154,8 @@ const NUMBERS: Numbers<BalancingConfig> = Numbers {
         Piece::Says(" ms."),
     ],
     is_on: |of| of.per_s.is_some(),
-    begin: |of| (PER_S.set)(of, Some(numbers::load_of(of.busy, of.at_a_time(), of.service))),
-    result: |of| numbers::busy(of.per_s.unwrap_or_default(), of.at_a_time(), of.service),
+    begin: |of| (PER_S.set)(of, Some(service_inputs::load_of(of.busy, of.at_a_time(), of.service))),
+    result: |of| service_inputs::busy(of.per_s.unwrap_or_default(), of.at_a_time(), of.service),
     instead_of: &["busy", "n"],
     with: &[],
 };
@@ -168,42 +170,42 @@ impl BalancingConfig {
 impl Config for BalancingConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("rule", words::RULE, &Choice { place: place!(rule), choices: RULES, name: words::rule }),
+        row("rule", strings::RULE, &Choice { place: place!(rule), choices: RULES, name: strings::rule }),
         row(
             "n",
-            words::SERVERS,
+            strings::SERVERS,
             &Whole { place: place!(n), min: SERVERS_RANGE[0], max: SERVERS_RANGE[1], stops: SERVERS },
         ),
-        row("busy", words::BUSY, &Whole { place: BUSY_PLACE, min: 10, max: 98, stops: BUSY }),
-        row("load", words::LOAD, &PerSecond { place: PER_S }),
+        row("busy", strings::BUSY, &Whole { place: BUSY_PLACE, min: 10, max: 98, stops: BUSY }),
+        row("load", strings::LOAD, &PerSecond { place: PER_S }),
         row(
             "s",
-            words::SERVICE,
+            strings::SERVICE,
             &Span { place: place!(service), min: Tick::MILLISECOND, max: Tick(10 * Tick::SECOND.0) },
         ),
         row(
             "timeout",
-            words::TIMEOUT,
+            strings::TIMEOUT,
             &Span { place: place!(timeout), min: of_ms(TIMEOUTS_MS[0]), max: of_ms(TIMEOUTS_MS[1]) },
         ),
-        row("news", words::NEWS, &Span { place: place!(news), min: Tick::ZERO, max: Tick(10 * Tick::SECOND.0) }),
-        row("trouble", words::TROUBLE, &Choice { place: place!(trouble), choices: TROUBLES, name: words::trouble }),
-        row("workers", words::WORKERS, &Whole { place: place!(workers), min: 1, max: 20, stops: WORKERS }),
-        row("work", words::WORK, &Choice { place: place!(work), choices: WORKS, name: words::work }),
-        row("limit", words::LIMIT, &Whole { place: place!(limit), min: 10, max: 1_000, stops: &[] }),
+        row("news", strings::NEWS, &Span { place: place!(news), min: Tick::ZERO, max: Tick(10 * Tick::SECOND.0) }),
+        row("trouble", strings::TROUBLE, &Choice { place: place!(trouble), choices: TROUBLES, name: strings::trouble }),
+        row("workers", strings::WORKERS, &Whole { place: place!(workers), min: 1, max: 20, stops: WORKERS }),
+        row("work", strings::WORK, &Choice { place: place!(work), choices: WORKS, name: strings::work }),
+        row("limit", strings::LIMIT, &Whole { place: place!(limit), min: 10, max: 1_000, stops: &[] }),
         row(
             "requests",
-            words::REQUESTS,
+            strings::REQUESTS,
             &Whole { place: place!(n_requests), min: 10_000, max: 500_000, stops: REQUESTS },
         ),
-        row("seed", words::SEED, &Seed { place: place!(seed) }),
+        row("seed", strings::SEED, &Seed { place: place!(seed) }),
         row("at", "", &Span { place: place!(at), min: Tick::ZERO, max: Tick::MINUTE }),
     ];
 
     const NUMBERS: Option<&'static Numbers<Self>> = Some(&NUMBERS);
 
     fn rename(fields: &mut Fields) {
-        numbers::rename(fields, &[("servers", "n"), ("work", "s")]);
+        service_inputs::rename(fields, &[("servers", "n"), ("work", "s")]);
     }
 
     keeps_trace!(trace);
@@ -212,7 +214,7 @@ impl Config for BalancingConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::session::testing;
+    use crate::lab_kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

@@ -6,34 +6,34 @@ use faultline_model::queueing::Rule;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::below::{self, BalancingVisit};
 use super::run::{BalancingRun, Compare, Side};
 use super::settings::{BalancingConfig, RULES};
-use super::words;
-use crate::kit::later::later;
-use crate::kit::queue_stage::{QueuePicture, use_stage};
-use crate::ui::face::Mood;
-use crate::ui::panel::hint;
-use crate::ui::queue::{Queue, queue};
+use super::strings;
+use super::tabs::{self, BalancingVisit};
+use crate::lab_kit::queue_page::{QueuePicture, use_stage};
+use crate::platform::jobs::{self, use_work};
+use crate::ui::lazy::later;
 use crate::ui::table::{Row, head, table, text};
-use crate::work::{self, use_work};
+use crate::ui::widgets::hint;
+use crate::viz::avatar::Mood;
+use crate::viz::queue::{Queue, queue};
 
-const WORK: work::Words =
-    work::Words { doing: words::DOING, stopped: words::STOPPED, stop: words::STOP, go_on: words::GO_ON };
+const WORK: jobs::Words =
+    jobs::Words { doing: strings::DOING, stopped: strings::STOPPED, stop: strings::STOP, go_on: strings::GO_ON };
 /// How long Ana finds it fair to wait, on average.
 const FAIR: Tick = Tick(600_000);
 
-later! { static PROMISES: BalancingVisit = balancing_below::balancing_promises(below::promises); }
-later! { static DRAWERS: BalancingVisit = balancing_below::balancing_drawers(below::drawers); }
+later! { static PROMISES: BalancingVisit = balancing_below::balancing_promises(tabs::promises); }
+later! { static DRAWERS: BalancingVisit = balancing_below::balancing_drawers(tabs::drawers); }
 
 /// The lab.
 #[component]
 pub fn BalancingLab() -> Html {
-    let stage = use_stage([words::STAGE, words::BESIDE], &PROMISES, &DRAWERS);
+    let stage = use_stage([strings::STAGE, strings::BESIDE], &PROMISES, &DRAWERS);
     let config = &stage.session.config;
     let BalancingConfig { at, rule, timeout, .. } = *config;
     let work = use_work(config.paced(Rule::Random), || Some(Compare::new(config)));
-    let bar = work::bar(&work.progress, &WORK);
+    let bar = jobs::bar(&work.progress, &WORK);
     let Some(run) = work.output.clone() else { return stage.waiting(bar) };
     let (side, is_narrow) = (run.side(rule), stage.frame.room.is_narrow);
     let draw = {
@@ -48,7 +48,7 @@ pub fn BalancingLab() -> Html {
         look: format!("{timeout} {is_narrow}"),
         at,
         draw,
-        outcome: words::outcome(side),
+        outcome: strings::outcome(side),
         fingerprint: &|| run.fingerprint(),
         is_settled: work.is_settled,
         bar,
@@ -61,14 +61,14 @@ pub fn BalancingLab() -> Html {
 fn compared(drawn: Rule, run: &BalancingRun) -> Html {
     let line = |((_, rule), side): (&(&str, Rule), &Side)| Row {
         class: if *rule == drawn { "here" } else { "" },
-        name: text(words::rule(*rule)),
-        cells: words::cells(side).into_iter().map(text).collect(),
+        name: text(strings::rule(*rule)),
+        cells: strings::cells(side).into_iter().map(text).collect(),
     };
     let rows = RULES.iter().zip(&run.sides).map(line).collect();
     html! {
-        <section class="compared" aria-label={words::COMPARED}>
-            { table(words::COMPARED, &head(&words::COMPARED_COLUMNS), rows) }
-            { hint(words::COMPARED_HINT) }
+        <section class="compared" aria-label={strings::COMPARED}>
+            { table(strings::COMPARED, &head(&strings::COMPARED_COLUMNS), rows) }
+            { hint(strings::COMPARED_HINT) }
         </section>
     }
 }
@@ -83,8 +83,8 @@ pub fn drawn(side: &Side, at: Tick, timeout: Tick, is_narrow: bool) -> Html {
         at,
         promise: timeout,
         mood: if is_good { Mood::Good } else { Mood::Bad },
-        says: words::ana(side, is_good),
-        description: words::outcome(side).join(" "),
+        says: strings::ana(side, is_good),
+        description: strings::outcome(side).join(" "),
         is_narrow,
     })
 }

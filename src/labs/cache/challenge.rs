@@ -5,9 +5,9 @@ use faultline_model::caching::morning::EMPTIED_S;
 
 use super::run::{CacheRun, trouble};
 use super::settings::{CacheConfig, RULES};
-use super::words;
-use crate::ui::challenges::Condition;
-use crate::values::parse_choice;
+use super::strings;
+use crate::lab_kit::challenges::Condition;
+use crate::platform::query_values::parse_choice;
 
 /// Marks one condition; none that this lab does not know. Of a run that shows something else, none is met.
 pub fn condition(name: &str, value: &str, config: &CacheConfig, run: &CacheRun) -> Option<Condition> {
@@ -19,21 +19,21 @@ pub fn condition(name: &str, value: &str, config: &CacheConfig, run: &CacheRun) 
     let (words, is_met) = match name {
         "hits_min" => {
             let ppm = morning.map_or(0, |run| run.warm_ppm);
-            (words::goal_hits(value, &words::percent(ppm)), ppm >= number? * 10_000)
+            (strings::goal_hits(value, &strings::percent(ppm)), ppm >= number? * 10_000)
         }
         "recovers_max" => {
             let latest = EMPTIED_S + number?;
             let is_back = |run| trouble(run).is_none_or(|(_, end)| end.is_some_and(|end| end <= latest));
-            (words::goal_recovers(value), morning.is_some_and(is_back))
+            (strings::goal_recovers(value), morning.is_some_and(is_back))
         }
-        "refuses" => (words::GOAL_NO_REFUSAL.to_owned(), value == "nobody" && !config.cures.has_short_queue),
+        "refuses" => (strings::GOAL_NO_REFUSAL.to_owned(), value == "nobody" && !config.cures.has_short_queue),
         "beats_lru" => {
             let rule = parse_choice(value, RULES).ok()?;
             let hits = |rule: Rule| match run {
-                CacheRun::Steps(rules) => rules.get(rule as usize).map_or(0, |asked| words::n_hits(asked)),
+                CacheRun::Steps(rules) => rules.get(rule as usize).map_or(0, |asked| strings::n_hits(asked)),
                 _ => 0,
             };
-            (words::goal_beats(rule, hits(rule), hits(Rule::Lru)), hits(rule) > hits(Rule::Lru))
+            (strings::goal_beats(rule, hits(rule), hits(Rule::Lru)), hits(rule) > hits(Rule::Lru))
         }
         _ => return None,
     };

@@ -6,24 +6,24 @@
 //! them has a picture. `film` lets a playhead move through the morning, `words` says what came of it all, and
 //! `challenge` marks goals. The `view` puts the page together; the `panels` stand below the picture.
 
-mod below;
 mod challenge;
-mod film;
-mod morning;
+mod cold_start;
 mod panels;
-mod rules;
+mod policies;
 mod run;
 mod settings;
 mod steps;
+mod strings;
+mod tabs;
+mod timeline;
 mod view;
-mod words;
 
 use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::kit::later::later;
-use crate::kit::newest::Newest;
-use crate::kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::last_result::Newest;
+use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
+use crate::ui::lazy::later;
 use run::CacheRun;
 use settings::CacheConfig;
 use yew::{Html, html};
@@ -64,11 +64,11 @@ thread_local! {
 /// What can be hidden: the parts of the page by their class, each with its heading.
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
-    ("beside", words::BESIDE),
-    ("by-size", words::BY_SIZE),
-    ("figures", words::FIGURES),
-    ("expiry", words::EXPIRY),
-    ("more", words::MORE),
+    ("beside", strings::BESIDE),
+    ("by-size", strings::BY_SIZE),
+    ("figures", strings::FIGURES),
+    ("expiry", strings::EXPIRY),
+    ("more", strings::MORE),
     labs::PREDICTIONS,
     labs::CHALLENGES,
     labs::TAKE,
@@ -77,5 +77,5 @@ const PARTS: &[Knob] = &[
 fn report(query: &str) -> Report {
     let (config, notes) = CacheConfig::from_query(query);
     let run = CacheRun::of(&config);
-    Report { text: words::report(&config, &run), fingerprint: run.fingerprint(), notes }
+    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), notes }
 }

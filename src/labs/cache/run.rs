@@ -147,7 +147,7 @@ pub fn trouble(run: &MorningOutcome) -> Option<(u32, Option<u32>)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::setting::Config;
+    use crate::lab_kit::setting::Config;
 
     fn run(query: &str) -> CacheRun {
         CacheRun::of(&CacheConfig::from_query(query).0)

@@ -7,13 +7,13 @@ use faultline_model::decimal::Decimal;
 use faultline_model::maths::caching::{hit_share, room_for};
 use faultline_model::tick::Tick;
 
-use super::words;
-use crate::kit::numbers::{LOADS, Number, Numbers, PerSecond, Piece};
-use crate::kit::setting::{
+use super::strings;
+use crate::lab_kit::service_inputs::{LOADS, Number, Numbers, PerSecond, Piece};
+use crate::lab_kit::setting::{
     Choice, Config, Control, Count, Place, Seed, Setting, Span, Switch, Text, Whole, keeps_trace, place, row,
 };
-use crate::link::shortened;
-use crate::values::{Choices, parse_count};
+use crate::platform::query::shortened;
+use crate::platform::query_values::{Choices, parse_count};
 
 const N_KEYS_MAX: u32 = 100_000;
 /// The greatest exponent of Zipf's law, in hundredths.
@@ -229,7 +229,7 @@ const NUMBERS: Numbers<CacheConfig> = Numbers {
         of.set_hits(Some(hits));
         (PER_S.set)(of, Some(load.clamp(LOADS[0], LOADS[1])));
     },
-    result: words::follows,
+    result: strings::follows,
     instead_of: &["room"],
     with: &[],
 };
@@ -237,34 +237,34 @@ const NUMBERS: Numbers<CacheConfig> = Numbers {
 impl Config for CacheConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("show", words::VIEW, &Choice { place: place!(view), choices: VIEWS, name: words::view }),
-        row("rule", words::RULE, &Choice { place: place!(rule), choices: RULES, name: words::rule }),
-        row("keys", words::KEYS, &Whole { place: KEYS_PLACE, min: 100, max: N_KEYS_MAX, stops: KEYS }),
+        row("show", strings::VIEW, &Choice { place: place!(view), choices: VIEWS, name: strings::view }),
+        row("rule", strings::RULE, &Choice { place: place!(rule), choices: RULES, name: strings::rule }),
+        row("keys", strings::KEYS, &Whole { place: KEYS_PLACE, min: 100, max: N_KEYS_MAX, stops: KEYS }),
         row(
             "zipf",
-            words::ZIPF,
+            strings::ZIPF,
             &Text { place: ZIPF, parse: parse_zipf, show: show_zipf, control: Control::Elsewhere },
         ),
-        row("asks", words::HABIT, &Choice { place: place!(habit), choices: HABITS, name: words::habit }),
-        row("room", words::ROOM, &Whole { place: ROOM, min: 1, max: N_KEYS_MAX, stops: ROOMS }),
+        row("asks", strings::HABIT, &Choice { place: place!(habit), choices: HABITS, name: strings::habit }),
+        row("room", strings::ROOM, &Whole { place: ROOM, min: 1, max: N_KEYS_MAX, stops: ROOMS }),
         row(
             "db",
-            words::CAPACITY,
+            strings::CAPACITY,
             &Whole { place: place!(capacity), min: CAPACITY_RANGE[0], max: CAPACITY_RANGE[1], stops: CAPACITIES },
         ),
-        row("busy", words::BUSY, &Count { place: BUSY, min: 5, max: |_| 95 }),
-        row("load", words::LOAD, &PerSecond { place: PER_S }),
+        row("busy", strings::BUSY, &Count { place: BUSY, min: 5, max: |_| 95 }),
+        row("load", strings::LOAD, &PerSecond { place: PER_S }),
         row(
             "hits",
-            words::HITS_SAID,
+            strings::HITS_SAID,
             &Text { place: HITS, parse: parse_hits, show: show_hits, control: Control::Elsewhere },
         ),
-        row("queue", words::SHORT_QUEUE, &Switch { place: place!(cures.has_short_queue), is_inverted: false }),
-        row("each", words::ONCE, &Switch { place: place!(cures.asks_once), is_inverted: false }),
-        row("late", words::LATE, &Switch { place: place!(cures.keeps_late), is_inverted: false }),
+        row("queue", strings::SHORT_QUEUE, &Switch { place: place!(cures.has_short_queue), is_inverted: false }),
+        row("each", strings::ONCE, &Switch { place: place!(cures.asks_once), is_inverted: false }),
+        row("late", strings::LATE, &Switch { place: place!(cures.keeps_late), is_inverted: false }),
         row(
             "typed",
-            words::TYPED,
+            strings::TYPED,
             &Text {
                 place: place!(typed),
                 parse: parse_typed,
@@ -272,11 +272,11 @@ impl Config for CacheConfig {
                 control: Control::Text { chars_max: 160 },
             },
         )
-        .hint(words::TYPED_HINT),
-        row("places", words::PLACES, &Count { place: place!(places), min: 1, max: |_| 8 }),
-        row("every", words::EVERY, &Span { place: place!(every), min: Tick::MILLISECOND, max: Tick::DAY }),
-        row("ttl", words::TTL, &Span { place: place!(time_to_live), min: Tick::MILLISECOND, max: Tick::DAY }),
-        row("seed", words::SEED, &Seed { place: place!(seed) }),
+        .hint(strings::TYPED_HINT),
+        row("places", strings::PLACES, &Count { place: place!(places), min: 1, max: |_| 8 }),
+        row("every", strings::EVERY, &Span { place: place!(every), min: Tick::MILLISECOND, max: Tick::DAY }),
+        row("ttl", strings::TTL, &Span { place: place!(time_to_live), min: Tick::MILLISECOND, max: Tick::DAY }),
+        row("seed", strings::SEED, &Seed { place: place!(seed) }),
         row("at", "", &Span { place: place!(at), min: Tick::ZERO, max: END }),
     ];
 
@@ -324,7 +324,7 @@ fn parse_typed(text: &str) -> Result<String, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::session::testing;
+    use crate::lab_kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

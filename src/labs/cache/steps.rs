@@ -4,7 +4,7 @@ use faultline_model::caching::Rule;
 use faultline_model::caching::walk::Asked;
 use yew::prelude::*;
 
-use super::words;
+use super::strings;
 
 const CELL: i32 = 36;
 const LEFT: i32 = 14;
@@ -31,7 +31,7 @@ pub fn picture(names: &[&str], rule: Rule, asked: &[Asked], is_narrow: bool) -> 
             };
             cell(at, [x, y + CELL * (at as i32 + 1) + GAP], class, key.map(name).unwrap_or_default())
         };
-        let hit_tag = if asked.is_hit { words::HIT } else { "" };
+        let hit_tag = if asked.is_hit { strings::HIT } else { "" };
         html! {
             <g key={at}>
                 { cell(0, [x, y], if asked.is_hit { "hit" } else { "asked" }, name(asked.key)) }
@@ -40,7 +40,7 @@ pub fn picture(names: &[&str], rule: Rule, asked: &[Asked], is_narrow: bool) -> 
             </g>
         }
     };
-    let heading = words::steps(rule, asked);
+    let heading = strings::steps(rule, asked);
     html! {
         <svg class="typed" viewBox={format!("0 0 {width} {height}")} role="img" aria-label={heading.clone()}>
             <text class="head" x={LEFT.to_string()} y="20">{ heading }</text>

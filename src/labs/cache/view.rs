@@ -7,28 +7,28 @@ use faultline_model::tick::Tick;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::below::{self, CacheVisit};
-use super::film::film;
 use super::run::{CacheRun, Done, N_REQUESTS, sizing, trouble, working};
 use super::settings::{CacheConfig, View, ZIPF_MAX, show_zipf};
-use super::{morning, rules, steps, words};
-use crate::kit::drawers::CHALLENGES_DRAWER;
-use crate::kit::fields::field;
-use crate::kit::frame::{Page, unfinished, use_first_picture, use_frame};
-use crate::kit::later::{later, use_later};
-use crate::kit::numbers;
-use crate::kit::session::{Session, use_session};
-use crate::kit::story::{use_played, use_story};
-use crate::ui::panel::{button, nothing, once_running, status};
-use crate::ui::play::{Playhead, use_playhead};
+use super::tabs::{self, CacheVisit};
+use super::timeline::film;
+use super::{cold_start, policies, steps, strings};
+use crate::lab_kit::controls::field;
+use crate::lab_kit::layout::{Page, unfinished, use_first_picture, use_frame};
+use crate::lab_kit::service_inputs;
+use crate::lab_kit::session::{Session, use_session};
+use crate::lab_kit::story::{use_played, use_story};
+use crate::lab_kit::tabs::CHALLENGES_DRAWER;
+use crate::platform::jobs::{self, use_work};
+use crate::ui::lazy::{later, use_later};
 use crate::ui::slider::{Slider, slider};
-use crate::ui::verdicts::{Standing, VerdictLine, folded_verdicts};
-use crate::ui::words::{PAUSE, PLAY, PLAYHEAD, TIMELINE};
-use crate::work::{self, use_work};
+use crate::ui::widgets::{button, nothing, once_running, status};
+use crate::viz::playback::{Playhead, use_playhead};
+use crate::viz::strings::{PAUSE, PLAY, PLAYHEAD, TIMELINE};
+use crate::viz::verdicts::{Standing, VerdictLine, folded_verdicts};
 
 /// What the bar of the work says.
-pub const WORK: work::Words =
-    work::Words { doing: words::WORKING, stopped: words::STOPPED, stop: words::STOP, go_on: words::GO_ON };
+pub const WORK: jobs::Words =
+    jobs::Words { doing: strings::WORKING, stopped: strings::STOPPED, stop: strings::STOP, go_on: strings::GO_ON };
 /// The rules get so few requests at first that a slider is answered at once.
 const N_QUICK: u32 = 60_000;
 /// A step of the slider for the exponent, in hundredths.
@@ -38,7 +38,7 @@ pub const SIZES_DRAWER: &str = "drawer-sizes";
 
 type Caches = Session<CacheConfig>;
 
-later! { static DRAWERS: CacheVisit = cache_below::cache_drawers(below::drawers); }
+later! { static DRAWERS: CacheVisit = cache_below::cache_drawers(tabs::drawers); }
 
 /// The lab.
 #[component]
@@ -63,9 +63,9 @@ pub fn CacheLab() -> Html {
     let output = if is_quicker { quick.output } else { work.output.clone() };
     let first = use_first_picture();
     let story = story.view(&session, Some(&playhead), frame.opening(CHALLENGES_DRAWER));
-    let page = Page { class: "cache", names: [words::STAGE, words::BESIDE], story, ..Page::default() };
+    let page = Page { class: "cache", names: [strings::STAGE, strings::BESIDE], story, ..Page::default() };
     let Some(done) = output else {
-        return frame.view(&session, Page { stage: unfinished(first, work::bar(&work.progress, &WORK)), ..page });
+        return frame.view(&session, Page { stage: unfinished(first, jobs::bar(&work.progress, &WORK)), ..page });
     };
     // What is drawn belongs to the run that there is; the rule that stands out may be another one by now.
     let shown = CacheConfig { rule: config.rule, ..done.config.clone() };
@@ -83,10 +83,11 @@ pub fn CacheLab() -> Html {
         <>
             <div class="squared">{ drawn }</div>
             { if config.view == View::Morning { timeline(&playhead) } else { nothing() } }
-            { work::bar(&work.progress, &WORK) }
+            { jobs::bar(&work.progress, &WORK) }
         </>
     };
-    let result = if is_counted && !work.is_settled { status(words::SO_FAR) } else { outcome(&shown, &done, &playhead) };
+    let result =
+        if is_counted && !work.is_settled { status(strings::SO_FAR) } else { outcome(&shown, &done, &playhead) };
     let controls = html! { <>{ once_running(|| chosen(&session)) }{ result }</> };
     let page = Page {
         fingerprint: Some(&|| done.run.fingerprint()),
@@ -102,8 +103,8 @@ pub fn CacheLab() -> Html {
 /// The picture of a run.
 pub fn picture(config: &CacheConfig, run: &CacheRun, at: Tick, is_narrow: bool, is_playing: bool) -> Html {
     match run {
-        CacheRun::Morning(run) => morning::picture(config, run, at, is_narrow, is_playing),
-        CacheRun::Rules(counted) => rules::picture(counted, config.rule, is_narrow),
+        CacheRun::Morning(run) => cold_start::picture(config, run, at, is_narrow, is_playing),
+        CacheRun::Rules(counted) => policies::picture(counted, config.rule, is_narrow),
         CacheRun::Steps(all) => {
             let asked = all.get(config.rule as usize).map_or(&[][..], Vec::as_slice);
             steps::picture(&config.requests().0, config.rule, asked, is_narrow)
@@ -132,8 +133,8 @@ fn timeline(playhead: &Playhead) -> Html {
         <div class="timeline" role="group" aria-label={TIMELINE}>
             { button(name, on_toggle) }
             <input type="range" min="0" max={second(playhead.end)} value={second(playhead.at)} {oninput}
-                aria-label={PLAYHEAD} aria-valuetext={words::seconds(playhead.at)} />
-            <output>{ words::seconds(playhead.at) }</output>
+                aria-label={PLAYHEAD} aria-valuetext={strings::seconds(playhead.at)} />
+            <output>{ strings::seconds(playhead.at) }</output>
         </div>
     }
 }
@@ -146,7 +147,7 @@ fn chosen(session: &Caches) -> Html {
         View::Steps => &["show", "rule", "places", "typed"],
     };
     match session.config.view {
-        View::Morning => numbers::chosen(session, keys),
+        View::Morning => service_inputs::chosen(session, keys),
         _ => html! { <div class="fields">{ for keys.iter().map(|key| field(session, key)) }</div> },
     }
 }
@@ -164,18 +165,18 @@ pub fn zipf(session: &Caches) -> Html {
     };
     let (value, shown) = ((zipf / ZIPF_STEP).to_string(), show_zipf(&zipf));
     let max = (ZIPF_MAX / ZIPF_STEP).into();
-    slider(Slider { id: "zipf", label: words::ZIPF, min: 0, max, value, shown }, &session.drag, on_slide)
+    slider(Slider { id: "zipf", label: strings::ZIPF, min: 0, max, value, shown }, &session.drag, on_slide)
 }
 
 /// What came of the run: promises in a line that unfolds, or a sentence.
 fn outcome(config: &CacheConfig, done: &Rc<Done>, playhead: &Playhead) -> Html {
     let run = match &done.run {
         CacheRun::Morning(run) => run,
-        CacheRun::Rules(counted) => return status(words::least(counted, config.rule)),
-        CacheRun::Steps(all) => return status(words::best_of(config.rule, all)),
+        CacheRun::Rules(counted) => return status(strings::least(counted, config.rule)),
+        CacheRun::Steps(all) => return status(strings::best_of(config.rule, all)),
     };
     if playhead.at.0 < u64::from(EMPTIED_S) * Tick::SECOND.0 {
-        return status(words::spared(config, run));
+        return status(strings::spared(config, run));
     }
     let trouble = trouble(run);
     let line = |name: &str, is_kept: bool, sentence: String| VerdictLine {
@@ -185,9 +186,9 @@ fn outcome(config: &CacheConfig, done: &Rc<Done>, playhead: &Playhead) -> Html {
         show_at: trouble.filter(|_| !is_kept).map(|(first, _)| Tick(u64::from(first + 1) * Tick::SECOND.0)),
     };
     let lines = [
-        line(words::ANSWERED, trouble.is_none(), words::answered(run)),
-        line(words::RECOVERS, trouble.is_none_or(|(_, end)| end.is_some()), words::recovers(run)),
-        line(words::WARM, run.warm_ppm >= 500_000, words::spared(config, run)),
+        line(strings::ANSWERED, trouble.is_none(), strings::answered(run)),
+        line(strings::RECOVERS, trouble.is_none_or(|(_, end)| end.is_some()), strings::recovers(run)),
+        line(strings::WARM, run.warm_ppm >= 500_000, strings::spared(config, run)),
     ];
     folded_verdicts(&lines, playhead)
 }

@@ -8,11 +8,11 @@ use faultline_model::trace::{EventKind, Recording};
 
 use super::run::{All, SideRun};
 use super::settings::CapConfig;
-use super::words;
-use crate::experiment::breaker::goal;
-use crate::experiment::words as labels;
-use crate::ui::challenges::Condition;
-use crate::ui::cluster_state::ClusterState;
+use super::strings;
+use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::sim::counterexample::goal;
+use crate::lab_kit::sim::strings as labels;
+use crate::viz::cluster::state::ClusterState;
 
 /// Marks one condition; none that this lab does not know.
 pub fn condition(name: &str, value: &str, config: &CapConfig, all: &All) -> Option<Condition> {
@@ -23,13 +23,13 @@ pub fn condition(name: &str, value: &str, config: &CapConfig, all: &All) -> Opti
     };
     if subject == "ap_converged" {
         let now = labels::converged(&all.ap.account);
-        let words = labels::goal(words::GOAL_CONVERGED, "", value, now);
+        let words = labels::goal(strings::GOAL_CONVERGED, "", value, now);
         return Some(Condition { words, is_met: now == value });
     }
     if subject == "cp_slowest" {
         let slowest = all.cp.account.latency.map(|latency| latency.slowest);
         let is_met = slowest.zip(ms(value)).is_some_and(|(slowest, max)| slowest <= max);
-        let words = labels::goal(words::GOAL_SLOWEST, labels::AT_MOST, value, &labels::slowest(&all.cp.account));
+        let words = labels::goal(strings::GOAL_SLOWEST, labels::AT_MOST, value, &labels::slowest(&all.cp.account));
         return Some(Condition { words, is_met });
     }
     // A promise that must be broken is one of AP's, or one of CP's: `CP available`.
@@ -61,21 +61,21 @@ fn split(name: &str) -> (&str, Relation) {
 fn count(subject: &str, config: &CapConfig, all: &All) -> Option<(&'static str, u64)> {
     let stale = |run: &SideRun| run.account.n_violations(Property::NoStaleRead);
     let (words, n) = match subject {
-        "nodes" => (words::NODES, usize::from(config.nodes)),
-        "operations" => (words::GOAL_OPERATIONS, all.ap.account.operations().len()),
-        "cut_ms" => (words::GOAL_CUT, (Cuts::of(&all.ap).length().0 / 1_000) as usize),
-        "requests_in_cut" => (words::GOAL_IN_CUT, Cuts::of(&all.ap).n_requests(&all.ap)),
-        "cp_refused" => (words::GOAL_CP_REFUSED, all.cp.account.n_refused()),
-        "ap_refused" => (words::GOAL_AP_REFUSED, all.ap.account.n_refused()),
+        "nodes" => (strings::NODES, usize::from(config.nodes)),
+        "operations" => (strings::GOAL_OPERATIONS, all.ap.account.operations().len()),
+        "cut_ms" => (strings::GOAL_CUT, (Cuts::of(&all.ap).length().0 / 1_000) as usize),
+        "requests_in_cut" => (strings::GOAL_IN_CUT, Cuts::of(&all.ap).n_requests(&all.ap)),
+        "cp_refused" => (strings::GOAL_CP_REFUSED, all.cp.account.n_refused()),
+        "ap_refused" => (strings::GOAL_AP_REFUSED, all.ap.account.n_refused()),
         "cp_answered" => {
             let shares = all.cp.account.shares;
-            (words::GOAL_CP_ANSWERED, 100 * shares.n_received_answered / shares.n_received.max(1))
+            (strings::GOAL_CP_ANSWERED, 100 * shares.n_received_answered / shares.n_received.max(1))
         }
-        "ap_conflicts" => (words::GOAL_CONFLICTS, all.ap.account.conflicts.len()),
-        "ap_lost" => (words::GOAL_LOST, all.ap.account.n_violations(Property::NoAckedWriteLost)),
-        "ap_stale" => (words::GOAL_STALE, stale(&all.ap)),
-        "paid_out" => (words::GOAL_PAID_OUT, all.ap.paid_out() as usize),
-        "cp_paid_out" => (words::GOAL_CP_PAID_OUT, all.cp.paid_out() as usize),
+        "ap_conflicts" => (strings::GOAL_CONFLICTS, all.ap.account.conflicts.len()),
+        "ap_lost" => (strings::GOAL_LOST, all.ap.account.n_violations(Property::NoAckedWriteLost)),
+        "ap_stale" => (strings::GOAL_STALE, stale(&all.ap)),
+        "paid_out" => (strings::GOAL_PAID_OUT, all.ap.paid_out() as usize),
+        "cp_paid_out" => (strings::GOAL_CP_PAID_OUT, all.cp.paid_out() as usize),
         _ => return None,
     };
     Some((words, n as u64))
@@ -131,10 +131,10 @@ fn is_cut(recording: &dyn Recording, at: Tick) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::setting::Config;
+    use crate::lab_kit::setting::Config;
 
     fn check(query: &str, conditions: &[(&str, &str, bool)]) {
-        let config = CapConfig::from_query(&crate::link::from_readable(query)).0;
+        let config = CapConfig::from_query(&crate::platform::query::from_readable(query)).0;
         let all = All::of(&config);
         for (name, value, is_met) in conditions {
             let condition = condition(name, value, &config, &all).unwrap_or_else(|| panic!("{name} is not known"));
@@ -200,7 +200,7 @@ mod tests {
     }
 
     fn is_won(challenge: &crate::content::Challenge, query: &str) -> bool {
-        let config = CapConfig::from_query(&crate::link::from_readable(query)).0;
+        let config = CapConfig::from_query(&crate::platform::query::from_readable(query)).0;
         let all = All::of(&config);
         let is_met = |(name, value): &(&str, &str)| condition(name, value, &config, &all).is_some_and(|it| it.is_met);
         challenge.conditions.iter().all(is_met)

@@ -3,21 +3,21 @@
 //! `settings` are what a link carries. `run` puts it to the model, once for each system. `words` says what comes of it.
 //! The rest is Yew: the `view` with the systems at one playhead, and the `panels`.
 
-mod below;
 mod challenge;
-mod living;
+mod live;
 mod panels;
 mod run;
 mod settings;
+mod strings;
+mod tabs;
 mod view;
-mod words;
 
 use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::experiment::words as labels;
-use crate::kit::later::later;
-use crate::kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, Knob};
+use crate::ui::lazy::later;
 use run::CapRun;
 use settings::CapConfig;
 use yew::{Html, html};
@@ -44,7 +44,7 @@ later! { pub static PICTURE: PictureQuery = cap_picture::cap_still(still); }
 
 /// The picture of a scenario, to look at.
 fn still(shown: &PictureQuery) -> Html {
-    crate::living::still::<CapConfig>(shown)
+    crate::lab_kit::live::still::<CapConfig>(shown)
         .unwrap_or_else(|| view::still_picture(&CapConfig::from_query(&shown.query).0, shown.room))
 }
 
@@ -55,13 +55,13 @@ const PARTS: &[Knob] = &[
     ("seen", labels::SEEN),
     ("healing", labels::HEALING),
     ("promises", labels::VERDICTS),
-    ("ca", words::CA),
-    ("delay", words::DELAY),
-    ("pacelc", words::PACELC),
-    ("levels", words::LEVELS),
-    ("definitions", words::DEFINITIONS),
-    ("known", words::SYSTEMS),
-    ("settings", words::SETTINGS),
+    ("ca", strings::CA),
+    ("delay", strings::DELAY),
+    ("pacelc", strings::PACELC),
+    ("levels", strings::LEVELS),
+    ("definitions", strings::DEFINITIONS),
+    ("known", strings::SYSTEMS),
+    ("settings", strings::SETTINGS),
     ("through-time", labels::THROUGH_TIME),
     ("log-panel", labels::LOG),
     ("held", labels::HELD),
@@ -72,10 +72,10 @@ const PARTS: &[Knob] = &[
 ];
 
 fn report(query: &str) -> Report {
-    if let Some(report) = crate::living::report_on::<CapConfig>(query) {
+    if let Some(report) = crate::lab_kit::live::report_on::<CapConfig>(query) {
         return report;
     }
     let (config, notes) = CapConfig::from_query(query);
     let run = CapRun::of(&config);
-    Report { text: words::report(&config, &run), fingerprint: run.fingerprint(), notes }
+    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), notes }
 }

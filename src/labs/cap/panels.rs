@@ -5,17 +5,17 @@ use faultline_model::step::parse_steps;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::below::CapVisit;
 use super::run::exact;
 use super::settings::{CapConfig, Show, Side};
-use super::words;
-use crate::experiment::account::Account;
-use crate::experiment::words as labels;
-use crate::kit::fields::fields;
-use crate::kit::session::Session;
-use crate::ui::panel::{button, hint, panel, paragraph, status};
+use super::strings;
+use super::tabs::CapVisit;
+use crate::lab_kit::controls::fields;
+use crate::lab_kit::session::Session;
+use crate::lab_kit::sim::client_stats::Account;
+use crate::lab_kit::sim::strings as labels;
 use crate::ui::slider::{Slider, slider};
 use crate::ui::table::{head, row, table};
+use crate::ui::widgets::{button, hint, panel, paragraph, status};
 
 /// The longest time-out of the slider, in milliseconds.
 const SLIDER_MAX_MS: i32 = 200;
@@ -30,8 +30,8 @@ pub fn ca(shown: &CapVisit) -> Html {
         config.show = Show::Only(Side::Ca);
         config.script.steps = parse_steps(&config.story.steps(config.nodes)).0;
     });
-    let buttons = html! { <p class="actions">{ button(words::ASK_FOR_CA, ask) }{ button(words::CUT_CA, cut) }</p> };
-    panel("ca", words::CA, vec![hint(words::CA_HINT), buttons, status(words::ca(&shown.all().ca))])
+    let buttons = html! { <p class="actions">{ button(strings::ASK_FOR_CA, ask) }{ button(strings::CUT_CA, cut) }</p> };
+    panel("ca", strings::CA, vec![hint(strings::CA_HINT), buttons, status(strings::ca(&shown.all().ca))])
 }
 
 /// A button's action: another configuration, seen from its start to its end.
@@ -58,7 +58,7 @@ pub fn delay(shown: &CapVisit) -> Html {
     let value = (timeout.0 / 1_000).to_string();
     let field = Slider {
         id: "timeout-ms",
-        label: words::TIMEOUT_SLIDER,
+        label: strings::TIMEOUT_SLIDER,
         min: 5,
         max: SLIDER_MAX_MS,
         value,
@@ -70,12 +70,12 @@ pub fn delay(shown: &CapVisit) -> Html {
     });
     panel(
         "delay",
-        words::DELAY,
+        strings::DELAY,
         vec![
-            hint(words::DELAY_HINT),
+            hint(strings::DELAY_HINT),
             slider(field, &shown.session().drag, on_slide),
-            status(words::delay(&shown.session().config, &shown.all())),
-            html! { <p class="actions">{ button(words::SLOW_DOWN, slow) }</p> },
+            status(strings::delay(&shown.session().config, &shown.all())),
+            html! { <p class="actions">{ button(strings::SLOW_DOWN, slow) }</p> },
         ],
     )
 }
@@ -85,12 +85,12 @@ pub fn pacelc(shown: &CapVisit) -> Html {
     let all = shown.all();
     let (cp, ap) = &all.calm;
     let line = |name: &'static str, of: fn(&Account) -> String| row(name, vec![of(&cp.account), of(&ap.account)]);
-    let mut rows = vec![line(words::MEDIAN, labels::median), line(words::SLOWEST, labels::slowest)];
+    let mut rows = vec![line(strings::MEDIAN, labels::median), line(strings::SLOWEST, labels::slowest)];
     if let Some((cp, ap)) = exact(&shown.session().config) {
-        rows.push(row(words::EXACT, vec![labels::span(cp), labels::span(ap)]));
+        rows.push(row(strings::EXACT, vec![labels::span(cp), labels::span(ap)]));
     }
-    let columns = head(&[words::TIMES, words::side(Side::Cp), words::side(Side::Ap)]);
-    panel("pacelc", words::PACELC, vec![table(words::PACELC, &columns, rows), hint(words::PACELC_HINT)])
+    let columns = head(&[strings::TIMES, strings::side(Side::Cp), strings::side(Side::Ap)]);
+    panel("pacelc", strings::PACELC, vec![table(strings::PACELC, &columns, rows), hint(strings::PACELC_HINT)])
 }
 
 /// One run under three promises.
@@ -105,35 +105,35 @@ pub fn levels(shown: &CapVisit) -> Html {
             labels::median(&run.account),
             labels::converged(&run.account).to_owned(),
         ];
-        row(words::side(*side), counts.to_vec())
+        row(strings::side(*side), counts.to_vec())
     };
     let run = changing(shown.session(), |config| config.show = Show::Levels);
     panel(
         "levels",
-        words::LEVELS,
+        strings::LEVELS,
         vec![
-            table(words::LEVELS, &head(&words::LEVEL_COLUMNS), Show::Levels.sides().iter().map(line).collect()),
-            hint(words::LEVELS_HINT),
-            html! { <p class="actions">{ button(words::RUN_LEVELS, run) }</p> },
+            table(strings::LEVELS, &head(&strings::LEVEL_COLUMNS), Show::Levels.sides().iter().map(line).collect()),
+            hint(strings::LEVELS_HINT),
+            html! { <p class="actions">{ button(strings::RUN_LEVELS, run) }</p> },
         ],
     )
 }
 
 /// The three words as people use them, as the theorem does, and as the runs bear them out.
 pub fn definitions(shown: &CapVisit) -> Html {
-    let (cp, ap) = (words::shown(&shown.all().cp), words::shown(&shown.all().ap));
+    let (cp, ap) = (strings::shown(&shown.all().cp), strings::shown(&shown.all().ap));
     let line = |((words, cp), ap): ((&[&'static str; 3], String), String)| {
         row(words[0], vec![words[1].to_owned(), words[2].to_owned(), cp, ap])
     };
-    let rows = words::DEFINED.iter().zip(cp).zip(ap).map(line).collect();
-    let columns = head(&words::DEFINITION_COLUMNS);
+    let rows = strings::DEFINED.iter().zip(cp).zip(ap).map(line).collect();
+    let columns = head(&strings::DEFINITION_COLUMNS);
     panel(
         "definitions",
-        words::DEFINITIONS,
+        strings::DEFINITIONS,
         vec![
-            table(words::DEFINITIONS, &columns, rows),
-            paragraph(format!("CP: {}. AP: {}.", words::kept(&shown.all().cp), words::kept(&shown.all().ap))),
-            hint(words::DEFINITIONS_HINT),
+            table(strings::DEFINITIONS, &columns, rows),
+            paragraph(format!("CP: {}. AP: {}.", strings::kept(&shown.all().cp), strings::kept(&shown.all().ap))),
+            hint(strings::DEFINITIONS_HINT),
         ],
     )
 }
@@ -141,16 +141,16 @@ pub fn definitions(shown: &CapVisit) -> Html {
 /// Where systems stand that people know.
 pub fn known_systems() -> Html {
     let line = |[name, rest @ ..]: &[&'static str; 4]| row(*name, rest.map(str::to_owned).to_vec());
-    let rows = words::KNOWN.iter().map(line).collect();
+    let rows = strings::KNOWN.iter().map(line).collect();
     panel(
         "known",
-        words::SYSTEMS,
-        vec![table(words::SYSTEMS, &head(&words::SYSTEM_COLUMNS), rows), hint(words::SYSTEMS_HINT)],
+        strings::SYSTEMS,
+        vec![table(strings::SYSTEMS, &head(&strings::SYSTEM_COLUMNS), rows), hint(strings::SYSTEMS_HINT)],
     )
 }
 
 /// All settings that stand nowhere else on the page.
 pub fn settings(shown: &CapVisit) -> Html {
     let keys = ["nodes", "merge", "lat", "timeout", "sync", "seed"];
-    panel("settings", words::SETTINGS, vec![fields(shown.session(), "", &keys)])
+    panel("settings", strings::SETTINGS, vec![fields(shown.session(), "", &keys)])
 }

@@ -11,9 +11,9 @@ use faultline_model::tick::Tick;
 use faultline_model::trace::Fate;
 
 use super::settings::{CapConfig, Side};
-use crate::experiment::account::Account;
-use crate::experiment::conflicts::Carries;
-use crate::experiment::{Experiment, fingerprint, held_at};
+use crate::lab_kit::sim::client_stats::Account;
+use crate::lab_kit::sim::conflicts::Carries;
+use crate::lab_kit::sim::{Experiment, fingerprint, held_at};
 
 /// The systems that are shown, from left to right.
 #[derive(Clone, PartialEq)]
@@ -181,17 +181,17 @@ impl SideRun {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::experiment::account::Latencies;
-    use crate::experiment::breaker::testing::{broken, least};
-    use crate::experiment::conflicts::Conflict;
-    use crate::experiment::words;
-    use crate::kit::setting::Config;
+    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::sim::client_stats::Latencies;
+    use crate::lab_kit::sim::conflicts::Conflict;
+    use crate::lab_kit::sim::counterexample::testing::{broken, least};
+    use crate::lab_kit::sim::strings;
     use expect_test::{Expect, expect};
     use faultline_model::protocols::consensus::Consensus;
     use faultline_model::protocols::leaderless::Leaderless;
 
     fn config(query: &str) -> CapConfig {
-        CapConfig::from_query(&crate::link::from_readable(query)).0
+        CapConfig::from_query(&crate::platform::query::from_readable(query)).0
     }
 
     #[test]
@@ -268,12 +268,12 @@ mod tests {
     const CUT: &str = "do=30 partition r0 c0 | r1 r2 c1";
 
     fn side(query: &str, side: Side) -> SideRun {
-        SideRun::of(&CapConfig::from_query(&crate::link::from_readable(query)).0, side)
+        SideRun::of(&CapConfig::from_query(&crate::platform::query::from_readable(query)).0, side)
     }
 
     fn check_conflicts(query: &str, expect: Expect) {
         let run = side(query, Side::Ap);
-        let sentence = |conflict: &Conflict| words::conflict(conflict, run.account.operations());
+        let sentence = |conflict: &Conflict| strings::conflict(conflict, run.account.operations());
         // A line for who, and one for how it ended.
         expect
             .assert_eq(&run.account.conflicts.iter().map(sentence).collect::<Vec<_>>().join("\n").replace(": ", ":\n"));

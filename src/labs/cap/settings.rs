@@ -8,13 +8,13 @@ use faultline_model::step::{Action, Step, parse_steps};
 use faultline_model::tick::Tick;
 use faultline_model::world::Setup;
 
-use super::words;
-use crate::experiment::live;
-use crate::experiment::script::{self, Script, Scripted, before_healing};
-use crate::kit::setting::{
+use super::strings;
+use crate::lab_kit::setting::{
     Choice, Config, Control, FIELD, Place, Setting, Span, Text, Value, Whole, keeps_trace, place, row,
 };
-use crate::values::{Choices, n_clients, parse_count, parse_latency, parse_sync, show_sync};
+use crate::lab_kit::sim::live_params;
+use crate::lab_kit::sim::scenario::{self, Script, Scripted, before_healing};
+use crate::platform::query_values::{Choices, n_clients, parse_count, parse_latency, parse_sync, show_sync};
 
 /// The fewest replicas: with two, a majority is both.
 const NODES_MIN: u8 = 3;
@@ -264,26 +264,30 @@ impl Value<CapConfig> for Nodes {
 impl Config for CapConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        live::until(),
-        row("side", words::SHOW, &Choice { place: place!(show), choices: SHOWS, name: words::show }),
-        row("nodes", words::NODES, &Nodes),
+        live_params::until(),
+        row("side", strings::SHOW, &Choice { place: place!(show), choices: SHOWS, name: strings::show }),
+        row("nodes", strings::NODES, &Nodes),
         row(
             "lat",
-            words::LATENCY,
+            strings::LATENCY,
             &Text { place: place!(latency), parse: parse_latency, show: Latency::to_string, control: FIELD },
         )
-        .hint(words::LATENCY_HINT),
-        row("story", words::STORY, &Choice { place: STORY, choices: STORIES, name: words::story }),
-        row("merge", words::MERGE, &Choice { place: place!(merge), choices: MERGES, name: words::merge }),
-        row("timeout", words::TIMEOUT, &Span { place: place!(timeout), min: Tick::MILLISECOND, max: TIMEOUT_MAX })
-            .hint(words::TIMEOUT_HINT),
-        row("sync", words::SYNC, &Text { place: place!(sync), parse: parse_sync, show: show_sync, control: FIELD })
-            .hint(words::SYNC_HINT),
-        script::seed(),
-        script::steps(),
-        script::at(),
-        row("each", words::EACH, &Whole { place: place!(each), min: 10, max: 100, stops: &[20, 40, 50, 60, 80, 100] }),
-        live::changes(),
+        .hint(strings::LATENCY_HINT),
+        row("story", strings::STORY, &Choice { place: STORY, choices: STORIES, name: strings::story }),
+        row("merge", strings::MERGE, &Choice { place: place!(merge), choices: MERGES, name: strings::merge }),
+        row("timeout", strings::TIMEOUT, &Span { place: place!(timeout), min: Tick::MILLISECOND, max: TIMEOUT_MAX })
+            .hint(strings::TIMEOUT_HINT),
+        row("sync", strings::SYNC, &Text { place: place!(sync), parse: parse_sync, show: show_sync, control: FIELD })
+            .hint(strings::SYNC_HINT),
+        scenario::seed(),
+        scenario::steps(),
+        scenario::at(),
+        row(
+            "each",
+            strings::EACH,
+            &Whole { place: place!(each), min: 10, max: 100, stops: &[20, 40, 50, 60, 80, 100] },
+        ),
+        live_params::changes(),
     ];
 
     keeps_trace!(script.trace);
@@ -292,7 +296,7 @@ impl Config for CapConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::session::testing;
+    use crate::lab_kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

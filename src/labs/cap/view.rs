@@ -6,30 +6,30 @@ use faultline_model::protocol::Holding;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::below;
 use super::run::{CapRun, SideRun};
 use super::settings::{CapConfig, Side, Story};
-use super::words;
-use crate::experiment::kinds::{CONSENSUS, LEADERLESS};
-use crate::experiment::scene::{Scene, System, Visit, end, films, still_pictures, use_run, use_scene};
-use crate::experiment::script::Scripted;
-use crate::experiment::words::{self as shared_words, holding};
-use crate::kit::fields::fields;
-use crate::kit::frame::Page;
-use crate::kit::later::{later, use_later};
-use crate::kit::session::Session;
-use crate::living;
-use crate::ui::cluster::Kind;
-use crate::ui::narrow::Room;
-use crate::ui::panel::nothing;
+use super::strings;
+use super::tabs;
+use crate::lab_kit::controls::fields;
+use crate::lab_kit::layout::Page;
+use crate::lab_kit::live;
+use crate::lab_kit::session::Session;
+use crate::lab_kit::sim::message_styles::{CONSENSUS, LEADERLESS};
+use crate::lab_kit::sim::replay::{Scene, System, Visit, end, films, still_pictures, use_run, use_scene};
+use crate::lab_kit::sim::scenario::Scripted;
+use crate::lab_kit::sim::strings::{self as shared_words, holding};
+use crate::ui::lazy::{later, use_later};
+use crate::ui::viewport::Room;
+use crate::ui::widgets::nothing;
+use crate::viz::cluster::Kind;
 
 type CapScene = Scene<CapConfig>;
 
-later! { static DEEDS: CapScene = cap_below::cap_deeds(below::deeds); }
-later! { static SCORES: CapScene = cap_below::cap_scores(below::scores); }
-later! { static DRAWERS: CapScene = cap_below::cap_drawers(below::drawers); }
+later! { static DEEDS: CapScene = cap_below::cap_deeds(tabs::deeds); }
+later! { static SCORES: CapScene = cap_below::cap_scores(tabs::scores); }
+later! { static DRAWERS: CapScene = cap_below::cap_drawers(tabs::drawers); }
 
-later! { static LIVING: Session<CapConfig> = cap_living::cap_living(living::page); }
+later! { static LIVING: Session<CapConfig> = cap_living::cap_living(live::page); }
 
 /// The lab: a run that ends, or one in which people go on and on.
 #[component]
@@ -52,7 +52,7 @@ fn Staged(Visit { session }: &Visit<CapConfig>) -> Html {
     let pictures = html! { <>{ pictures(&scene, &run, deeds.of(&scene)) }{ scores }</> };
     scene.view(Page {
         class: "simulated cap side-by-side",
-        names: [words::STAGE, shared_words::BESIDE],
+        names: [strings::STAGE, shared_words::BESIDE],
         stage: pictures,
         controls: chosen,
         below: drawers.of(&scene),
@@ -65,7 +65,7 @@ fn systems(config: &CapConfig, run: &CapRun) -> Vec<System> {
     let system = |side: &SideRun| {
         let (own, config) = (side.clone(), config.clone());
         let held_at = Rc::new(move |at| own.held_at(&config, at));
-        System::with(words::side(side.side), side.account.experiment.clone(), kinds(side.side), held_at)
+        System::with(strings::side(side.side), side.account.experiment.clone(), kinds(side.side), held_at)
     };
     run.sides.iter().map(system).collect()
 }
@@ -87,14 +87,14 @@ fn picture(scene: &CapScene, side: &SideRun, system: &System, menu: Html) -> Htm
     // The money is what the story of the bank is about.
     let paid = (config.story == Story::Bank).then(|| {
         let [paid, most] = side.paid_out_of(scene.playhead.at);
-        html! { <strong class={if paid > most { "paid bad" } else { "paid" }}>{ words::paid(paid, most) }</strong> }
+        html! { <strong class={if paid > most { "paid bad" } else { "paid" }}>{ strings::paid(paid, most) }</strong> }
     });
     html! {
         <section key={name} class="system" aria-label={name}>
             <h2>
-                { words::heading(side.side) }
+                { strings::heading(side.side) }
                 { for paid }
-                <small>{ words::protocol(config, side.side) }</small>
+                <small>{ strings::protocol(config, side.side) }</small>
             </h2>
             { scene.picture(system, &held, scene.frame.room.picture_beside(config.nodes), menu) }
         </section>
@@ -122,5 +122,5 @@ pub fn still_picture(config: &CapConfig, room: Room) -> Html {
     let systems = systems(config, &run);
     let at = config.shown_at(end(&films(&systems)));
     let held: Vec<_> = run.sides.iter().map(|side| held(side, config, at)).collect();
-    still_pictures(words::STAGE, &systems, &held, room, at)
+    still_pictures(strings::STAGE, &systems, &held, room, at)
 }

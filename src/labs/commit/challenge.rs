@@ -3,8 +3,8 @@
 use faultline_model::commit::{CommitRun, Keeper, table};
 
 use super::settings::CommitConfig;
-use super::words;
-use crate::ui::challenges::Condition;
+use super::strings;
+use crate::lab_kit::challenges::Condition;
 
 /// Marks one condition, over all places of a crash; none that this lab does not know.
 pub fn condition(name: &str, value: &str, config: &CommitConfig) -> Option<Condition> {
@@ -12,13 +12,13 @@ pub fn condition(name: &str, value: &str, config: &CommitConfig) -> Option<Condi
     let (words, is_met) = match name {
         "waiting_max" => {
             let max = value.parse().ok()?;
-            (words::goal_waiting(max), runs.iter().filter(|run| run.has_waiting()).count() <= max)
+            (strings::goal_waiting(max), runs.iter().filter(|run| run.has_waiting()).count() <= max)
         }
-        "together" => (words::TOGETHER.to_owned(), runs.iter().all(CommitRun::is_whole)),
-        "half" => (words::goal_half(), !runs.iter().all(CommitRun::is_whole)),
+        "together" => (strings::TOGETHER.to_owned(), runs.iter().all(CommitRun::is_whole)),
+        "half" => (strings::goal_half(), !runs.iter().all(CommitRun::is_whole)),
         "alone" => {
             let keeper = Keeper::Coordinator;
-            (words::goal_keeper(words::keeper(keeper)), config.plan.keeper == keeper)
+            (strings::goal_keeper(strings::keeper(keeper)), config.plan.keeper == keeper)
         }
         _ => return None,
     };

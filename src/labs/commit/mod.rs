@@ -4,12 +4,12 @@
 //! carries, and the model's table is the run. `words` says what it comes to, and `challenge` marks goals; `drawing`,
 //! `view` and `below` are Yew.
 
-mod below;
 mod challenge;
-mod drawing;
 mod settings;
+mod strings;
+mod svg;
+mod tabs;
 mod view;
-mod words;
 
 use faultline_model::commit::{CommitRun, table};
 use faultline_model::prng::{Fnv1a, short_name};
@@ -17,9 +17,9 @@ use yew::{Html, html};
 
 use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::kit::later::later;
-use crate::kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
+use crate::ui::lazy::later;
 use settings::CommitConfig;
 
 const LAB: Lab = content::rows::COMMIT;
@@ -56,14 +56,14 @@ later! { pub static PICTURE: PictureQuery = commit_picture::commit_still(still);
 /// The picture of a scenario, to look at.
 fn still(shown: &PictureQuery) -> Html {
     let config = CommitConfig::from_query(&shown.query).0;
-    drawing::drawing(&config.plan, &runs(&config), shown.room.is_narrow)
+    svg::drawing(&config.plan, &runs(&config), shown.room.is_narrow)
 }
 
 /// What can be hidden: the parts of the page by their class, each with its heading.
 const PARTS: &[Knob] = &[
-    ("beside", words::CONTROLS),
-    ("rules", words::RULES),
-    ("chances", words::CHANCES),
+    ("beside", strings::CONTROLS),
+    ("rules", strings::RULES),
+    ("chances", strings::CHANCES),
     labs::PREDICTIONS,
     labs::CHALLENGES,
     labs::TAKE,
@@ -81,7 +81,7 @@ fn runs(config: &CommitConfig) -> Vec<CommitRun> {
 fn report(query: &str) -> Report {
     let (config, notes) = CommitConfig::from_query(query);
     let runs = runs(&config);
-    Report { text: words::report(&config, &runs), fingerprint: fingerprint(&runs), notes }
+    Report { text: strings::report(&config, &runs), fingerprint: fingerprint(&runs), notes }
 }
 
 /// A short name of what became of both banks in all rows.

@@ -3,9 +3,9 @@
 use faultline_model::commit::{Keeper, Plan, Silence};
 use faultline_model::tick::Tick;
 
-use super::words;
-use crate::kit::setting::{Choice, Config, Setting, Span, Switch, Whole, keeps_trace, place, row};
-use crate::values::Choices;
+use super::strings;
+use crate::lab_kit::setting::{Choice, Config, Setting, Span, Switch, Whole, keeps_trace, place, row};
+use crate::platform::query_values::Choices;
 
 const KEEPERS: Choices<Keeper> = &[("one", Keeper::Coordinator), ("majority", Keeper::Majority)];
 /// What a bank does that hears nothing more, as links say it.
@@ -44,25 +44,25 @@ impl Default for CommitConfig {
 impl Config for CommitConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("crash", words::CRASH_LABEL, &Switch { place: place!(has_crash), is_inverted: false }),
+        row("crash", strings::CRASH_LABEL, &Switch { place: place!(has_crash), is_inverted: false }),
         row(
             "keeper",
-            words::KEEPER_LABEL,
-            &Choice { place: place!(plan.keeper), choices: KEEPERS, name: words::keeper },
+            strings::KEEPER_LABEL,
+            &Choice { place: place!(plan.keeper), choices: KEEPERS, name: strings::keeper },
         ),
         row(
             "silence",
-            words::SILENCE_LABEL,
-            &Choice { place: place!(plan.silence), choices: SILENCES, name: words::silence },
+            strings::SILENCE_LABEL,
+            &Choice { place: place!(plan.silence), choices: SILENCES, name: strings::silence },
         ),
-        row("refuse", words::REFUSE_LABEL, &Switch { place: place!(plan.has_refusal), is_inverted: false }),
+        row("refuse", strings::REFUSE_LABEL, &Switch { place: place!(plan.has_refusal), is_inverted: false }),
         row(
             "rate",
-            words::RATE_LABEL,
+            strings::RATE_LABEL,
             &Whole { place: place!(rate), min: 1, max: 10_000, stops: &[1, 10, 100, 1_000, 10_000] },
         ),
-        row("journey", words::JOURNEY_LABEL, &Span { place: place!(journey), min: Tick::ZERO, max: Tick::SECOND }),
-        row("force", words::FORCE_LABEL, &Span { place: place!(force), min: Tick::ZERO, max: Tick::SECOND }),
+        row("journey", strings::JOURNEY_LABEL, &Span { place: place!(journey), min: Tick::ZERO, max: Tick::SECOND }),
+        row("force", strings::FORCE_LABEL, &Span { place: place!(force), min: Tick::ZERO, max: Tick::SECOND }),
     ];
 
     keeps_trace!(trace);
@@ -71,7 +71,7 @@ impl Config for CommitConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::session::testing;
+    use crate::lab_kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

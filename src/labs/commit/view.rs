@@ -2,19 +2,19 @@
 
 use yew::prelude::*;
 
-use super::below::{self, CommitVisit};
-use super::drawing::drawing;
 use super::settings::CommitConfig;
-use super::{fingerprint, runs, words};
-use crate::kit::drawers::CHALLENGES_DRAWER;
-use crate::kit::fields::field;
-use crate::kit::frame::{Page, use_frame};
-use crate::kit::later::{later, use_later};
-use crate::kit::session::use_session;
-use crate::kit::story::use_story;
-use crate::ui::crash_rows::promises;
+use super::svg::drawing;
+use super::tabs::{self, CommitVisit};
+use super::{fingerprint, runs, strings};
+use crate::lab_kit::controls::field;
+use crate::lab_kit::layout::{Page, use_frame};
+use crate::lab_kit::session::use_session;
+use crate::lab_kit::story::use_story;
+use crate::lab_kit::tabs::CHALLENGES_DRAWER;
+use crate::ui::lazy::{later, use_later};
+use crate::viz::primitives::promises;
 
-later! { static DRAWERS: CommitVisit = commit_below::commit_drawers(below::drawers); }
+later! { static DRAWERS: CommitVisit = commit_below::commit_drawers(tabs::drawers); }
 
 /// The lab.
 #[component]
@@ -37,12 +37,12 @@ pub fn CommitLab() -> Html {
     let controls = html! {
         <>
             <div class="fields">{ field(&session, "silence") }{ field(&session, "keeper") }</div>
-            { promises(words::promises(&runs)) }
+            { promises(strings::promises(&runs)) }
         </>
     };
     let page = Page {
         class: "commit simulated",
-        names: [words::STAGE, words::CONTROLS],
+        names: [strings::STAGE, strings::CONTROLS],
         story: story.view(&session, None, frame.opening(CHALLENGES_DRAWER)),
         fingerprint: Some(&|| fingerprint(&runs)),
         stage,

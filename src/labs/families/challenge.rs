@@ -4,15 +4,15 @@ use faultline_model::tick::Tick;
 
 use super::run::{FAMILIES, FamiliesRun, MEASURES, count};
 use super::settings::FamiliesConfig;
-use super::words;
-use crate::ui::challenges::Condition;
-use crate::values::parse_span;
+use super::strings;
+use crate::lab_kit::challenges::Condition;
+use crate::platform::query_values::parse_span;
 
 /// Marks one condition; none that this lab does not know.
 pub fn condition(name: &str, value: &str, config: &FamiliesConfig, run: &FamiliesRun) -> Option<Condition> {
     if name == "between_min" {
         let least = parse_span(value, Tick::ZERO, Tick::MINUTE).ok()?;
-        return Some(Condition { words: words::goal_between(value), is_met: config.between >= least });
+        return Some(Condition { words: strings::goal_between(value), is_met: config.between >= least });
     }
     let (subject, is_max) = match name.strip_suffix("_max") {
         Some(subject) => (subject, true),
@@ -21,25 +21,25 @@ pub fn condition(name: &str, value: &str, config: &FamiliesConfig, run: &Familie
     let limit: usize = value.parse().ok()?;
     if subject == "writes" {
         let n = run.sides[0].operations().iter().filter(|operation| operation.action.is_write()).count();
-        return Some(Condition { words: words::goal_writes(limit, n), is_met: n >= limit });
+        return Some(Condition { words: strings::goal_writes(limit, n), is_met: n >= limit });
     }
     let (family, side) = FAMILIES.into_iter().zip(&run.sides).find(|(family, _)| subject.starts_with(family.key()))?;
     let measure = subject.strip_prefix(family.key())?.strip_prefix('_')?;
     let measure = MEASURES.into_iter().find(|known| known.key() == measure)?;
     let now = count(side, measure)?;
     let is_met = if is_max { now <= limit } else { now >= limit };
-    Some(Condition { words: words::goal(family, measure, is_max, limit, now), is_met })
+    Some(Condition { words: strings::goal(family, measure, is_max, limit, now), is_met })
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::content::challenges_of;
-    use crate::kit::setting::Config;
+    use crate::lab_kit::setting::Config;
 
     /// The conditions of a challenge that a link does not meet.
     fn open(id: &str, query: &str) -> Vec<String> {
-        let config = FamiliesConfig::from_query(&crate::link::from_readable(query)).0;
+        let config = FamiliesConfig::from_query(&crate::platform::query::from_readable(query)).0;
         let run = FamiliesRun::of(&config);
         let challenge = challenges_of(super::super::LAB.id).iter().find(|it| it.id == id).expect(id);
         let marked = challenge.conditions.iter().map(|(name, value)| condition(name, value, &config, &run));

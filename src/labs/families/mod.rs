@@ -4,25 +4,25 @@
 //! `challenge` what goals ask, `moment` what stands in a picture at a time. The rest is Yew: the `drawing` of a moment,
 //! the `view` with the families at one playhead, and the `panels` that compare them and say why anybody replicates.
 
-mod below;
 mod challenge;
-mod drawing;
-mod living;
-mod moment;
+mod live;
 mod panels;
 mod run;
 mod settings;
+mod snapshot;
+mod strings;
+mod svg;
+mod tabs;
 mod view;
-mod words;
 
 use yew::prelude::*;
 
 use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::experiment::words as labels;
-use crate::kit::later::later;
-use crate::kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, Knob};
+use crate::ui::lazy::later;
 use run::FamiliesRun;
 use settings::FamiliesConfig;
 
@@ -54,7 +54,7 @@ later! { pub static PICTURE: PictureQuery = families_picture::families_still(sti
 
 /// The picture of a scenario, to look at.
 fn still(shown: &PictureQuery) -> Html {
-    crate::living::still::<FamiliesConfig>(shown)
+    crate::lab_kit::live::still::<FamiliesConfig>(shown)
         .unwrap_or_else(|| view::still_picture(&FamiliesConfig::from_query(&shown.query).0, shown.room))
 }
 
@@ -62,15 +62,15 @@ fn still(shown: &PictureQuery) -> Html {
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
     ("act", labels::DEEDS),
-    ("compared", words::COMPARED),
+    ("compared", strings::COMPARED),
     ("healing", labels::HEALING),
     ("seen", labels::SEEN),
     ("promises", labels::VERDICTS),
-    ("why", words::WHY),
-    ("throughput", words::THROUGHPUT),
-    ("peers", words::PEERS),
-    ("closer", words::CLOSER),
-    ("settings", words::SETTINGS),
+    ("why", strings::WHY),
+    ("throughput", strings::THROUGHPUT),
+    ("peers", strings::PEERS),
+    ("closer", strings::CLOSER),
+    ("settings", strings::SETTINGS),
     ("log-panel", labels::LOG),
     ("held", labels::HELD),
     ("steps-panel", labels::STEPS),
@@ -80,10 +80,10 @@ const PARTS: &[Knob] = &[
 ];
 
 fn report(query: &str) -> Report {
-    if let Some(report) = crate::living::report_on::<FamiliesConfig>(query) {
+    if let Some(report) = crate::lab_kit::live::report_on::<FamiliesConfig>(query) {
         return report;
     }
     let (config, notes) = FamiliesConfig::from_query(query);
     let run = FamiliesRun::of(&config);
-    Report { text: words::report(&config, &run), fingerprint: run.fingerprint(), notes }
+    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), notes }
 }

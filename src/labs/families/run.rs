@@ -8,13 +8,13 @@ use faultline_model::protocols::versions::Conflicts;
 use faultline_model::tick::Tick;
 
 use super::settings::{FamiliesConfig, SITES};
-use super::words;
-use crate::experiment::account::Account;
-use crate::experiment::conflicts::Carries;
-use crate::experiment::kinds::{LEADERLESS, MULTI_LEADER, SINGLE_LEADER};
-use crate::experiment::scene::System;
-use crate::experiment::{Experiment, fingerprint, held_at};
-use crate::ui::cluster::Kind;
+use super::strings;
+use crate::lab_kit::sim::client_stats::Account;
+use crate::lab_kit::sim::conflicts::Carries;
+use crate::lab_kit::sim::message_styles::{LEADERLESS, MULTI_LEADER, SINGLE_LEADER};
+use crate::lab_kit::sim::replay::System;
+use crate::lab_kit::sim::{Experiment, fingerprint, held_at};
+use crate::viz::cluster::Kind;
 
 /// A family of replication.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -120,7 +120,7 @@ impl FamiliesRun {
         let system = |(family, side): (Family, &Account)| {
             let config = config.clone();
             let held_at = Rc::new(move |at| held(&config, family, at));
-            System::with(words::family(family), side.experiment.clone(), kinds(family), held_at)
+            System::with(strings::family(family), side.experiment.clone(), kinds(family), held_at)
         };
         FAMILIES.into_iter().zip(&self.sides).map(system).collect()
     }

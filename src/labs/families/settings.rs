@@ -10,13 +10,13 @@ use faultline_model::protocols::versions::Conflicts;
 use faultline_model::tick::Tick;
 use faultline_model::world::{Routing, Setup};
 
-use super::words;
-use crate::experiment::live;
-use crate::experiment::script::{self, Script, Scripted, before_healing};
-use crate::kit::setting::{
+use super::strings;
+use crate::lab_kit::setting::{
     Choice, Config, Count, FIELD, OFF_ON, Percent, Setting, Span, Text, keeps_trace, place, row,
 };
-use crate::values::{Choices, n_clients, ours, parse_latency};
+use crate::lab_kit::sim::live_params;
+use crate::lab_kit::sim::scenario::{self, Script, Scripted, before_healing};
+use crate::platform::query_values::{Choices, n_clients, ours, parse_latency};
 
 /// Data centres, with one replica and one client each.
 pub const SITES: u8 = 3;
@@ -154,28 +154,32 @@ impl Scripted for FamiliesConfig {
 impl Config for FamiliesConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        live::until(),
-        row("between", words::BETWEEN, &Span { place: place!(between), min: Tick::ZERO, max: BETWEEN_MAX }),
+        live_params::until(),
+        row("between", strings::BETWEEN, &Span { place: place!(between), min: Tick::ZERO, max: BETWEEN_MAX }),
         row(
             "lat",
-            words::LATENCY,
+            strings::LATENCY,
             &Text { place: place!(latency), parse: parse_latency, show: Latency::to_string, control: FIELD },
         )
-        .hint(words::LATENCY_HINT),
-        row("acks", words::ACKS, &Count { place: place!(acks), min: 0, max: |_| SITES - 1 }),
-        row("failover", words::FAILOVER, &Choice { place: place!(has_failover), choices: OFF_ON, name: words::switch }),
-        row("r", words::READ_QUORUM, &Count { place: place!(r), min: 1, max: |_| SITES }),
-        row("w", words::WRITE_QUORUM, &Count { place: place!(w), min: 1, max: |_| SITES }),
+        .hint(strings::LATENCY_HINT),
+        row("acks", strings::ACKS, &Count { place: place!(acks), min: 0, max: |_| SITES - 1 }),
+        row(
+            "failover",
+            strings::FAILOVER,
+            &Choice { place: place!(has_failover), choices: OFF_ON, name: strings::switch },
+        ),
+        row("r", strings::READ_QUORUM, &Count { place: place!(r), min: 1, max: |_| SITES }),
+        row("w", strings::WRITE_QUORUM, &Count { place: place!(w), min: 1, max: |_| SITES }),
         row(
             "conflicts",
-            words::CONFLICTS,
-            &Choice { place: place!(conflicts), choices: CONFLICTS, name: words::conflicts },
+            strings::CONFLICTS,
+            &Choice { place: place!(conflicts), choices: CONFLICTS, name: strings::conflicts },
         ),
-        row("writes", words::WRITES, &Percent { place: place!(writes) }),
-        script::seed(),
-        script::steps(),
-        script::at(),
-        live::changes(),
+        row("writes", strings::WRITES, &Percent { place: place!(writes) }),
+        scenario::seed(),
+        scenario::steps(),
+        scenario::at(),
+        live_params::changes(),
     ];
 
     keeps_trace!(script.trace);
@@ -184,7 +188,7 @@ impl Config for FamiliesConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::session::testing;
+    use crate::lab_kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

@@ -3,31 +3,31 @@
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::below;
-use super::drawing::{self, View, layout, longest};
-use super::moment::Moment;
 use super::run::FamiliesRun;
 use super::settings::FamiliesConfig;
-use super::words;
-use crate::browser::IS_LIVE;
-use crate::experiment::scene::{Scene, System, Visit, end, films, use_run, use_scene};
-use crate::experiment::script::Scripted;
-use crate::experiment::words as labels;
-use crate::kit::frame::Page;
-use crate::kit::later::{later, use_later};
-use crate::kit::session::Session;
-use crate::living;
-use crate::ui::cluster::{Cluster, animated, still_marks};
-use crate::ui::narrow::Room;
-use crate::ui::panel::nothing;
+use super::snapshot::Moment;
+use super::strings;
+use super::svg::{self, View, layout, longest};
+use super::tabs;
+use crate::lab_kit::layout::Page;
+use crate::lab_kit::live;
+use crate::lab_kit::session::Session;
+use crate::lab_kit::sim::replay::{Scene, System, Visit, end, films, use_run, use_scene};
+use crate::lab_kit::sim::scenario::Scripted;
+use crate::lab_kit::sim::strings as labels;
+use crate::platform::browser::IS_LIVE;
+use crate::ui::lazy::{later, use_later};
+use crate::ui::viewport::Room;
+use crate::ui::widgets::nothing;
+use crate::viz::cluster::{Cluster, animated, still_marks};
 
 type FamiliesScene = Scene<FamiliesConfig>;
 
-later! { static DEEDS: FamiliesScene = families_below::families_deeds(below::deeds); }
-later! { static JUDGED: FamiliesScene = families_below::families_judged(below::judged); }
-later! { static DRAWERS: FamiliesScene = families_below::families_drawers(below::drawers); }
+later! { static DEEDS: FamiliesScene = families_below::families_deeds(tabs::deeds); }
+later! { static JUDGED: FamiliesScene = families_below::families_judged(tabs::judged); }
+later! { static DRAWERS: FamiliesScene = families_below::families_drawers(tabs::drawers); }
 
-later! { static LIVING: Session<FamiliesConfig> = families_living::families_living(living::page); }
+later! { static LIVING: Session<FamiliesConfig> = families_living::families_living(live::page); }
 
 /// The lab: a run that ends, or one in which people go on and on.
 #[component]
@@ -45,7 +45,7 @@ fn Staged(Visit { session }: &Visit<FamiliesConfig>) -> Html {
     let pictures = html! { <>{ pictures(&scene, deeds.of(&scene)) }{ judged }</> };
     scene.view(Page {
         class: "simulated families side-by-side",
-        names: [words::STAGE, labels::BESIDE],
+        names: [strings::STAGE, labels::BESIDE],
         stage: pictures,
         below: drawers.of(&scene),
         ..Page::default()
@@ -79,7 +79,7 @@ fn picture(scene: &FamiliesScene, system: &System, longest: Tick, menu: Html) ->
     let cluster = Cluster { film, kinds, holdings: &[], size: layout.size, wrong: &[], sites: None, label: name };
     // Prerendered, the messages stand in the picture.
     let marks = if IS_LIVE { nothing() } else { still_marks(film, kinds, &layout, at) };
-    let drawn = drawing::picture(&moment, &view, marks);
+    let drawn = svg::picture(&moment, &view, marks);
     html! {
         <section key={*name} class="system" aria-label={*name}>
             <h2>{ *name }</h2>
@@ -92,5 +92,5 @@ fn picture(scene: &FamiliesScene, system: &System, longest: Tick, menu: Html) ->
 pub fn still_picture(config: &FamiliesConfig, room: Room) -> Html {
     let systems = FamiliesRun::of(config).systems(config);
     let at = config.shown_at(end(&films(&systems)));
-    drawing::beside_each_other(&systems, at, is_small(room))
+    svg::beside_each_other(&systems, at, is_small(room))
 }

@@ -4,9 +4,9 @@ use faultline_model::codes::N_BITS;
 use yew::prelude::*;
 
 use super::settings::{FlipsConfig, mask};
-use super::words;
-use crate::browser;
-use crate::kit::session::Session;
+use super::strings;
+use crate::lab_kit::session::Session;
+use crate::platform::browser;
 
 /// The buttons. Tab reaches them as one, and the arrow keys lead from bit to bit.
 #[component]
@@ -43,16 +43,16 @@ pub fn Bits(props: &BitsProps) -> Html {
         let tabindex = if number == (*reached).min(n - 1) { "0" } else { "-1" };
         html! {
             <button key={number} type="button" id={format!("bit-{number}")} {tabindex} {onclick}
-                aria-label={words::bit(session.config.message, number)} aria-pressed={is_flipped.to_string()} />
+                aria-label={strings::bit(session.config.message, number)} aria-pressed={is_flipped.to_string()} />
         }
     };
     // The story moves them as it moves other settings.
     let is_marked = session.is_marked("flips").then_some("marked");
     html! {
         <>
-            <div class={classes!("bit-keys", is_marked)} role="group" aria-label={words::FLIPS_LABEL} aria-describedby="bit-keys-hint"
+            <div class={classes!("bit-keys", is_marked)} role="group" aria-label={strings::FLIPS_LABEL} aria-describedby="bit-keys-hint"
                 onkeydown={on_key}>{ for (0..n).map(bit) }</div>
-            <p id="bit-keys-hint" hidden=true>{ words::BITS }</p>
+            <p id="bit-keys-hint" hidden=true>{ strings::BITS }</p>
         </>
     }
 }

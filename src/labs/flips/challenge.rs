@@ -4,23 +4,23 @@ use faultline_model::codes::{CheckOutcome, Code};
 
 use super::run::judge;
 use super::settings::FlipsConfig;
-use super::words;
-use crate::ui::challenges::Condition;
+use super::strings;
+use crate::lab_kit::challenges::Condition;
 
 /// Marks one condition; none that this lab does not know.
 pub fn condition(name: &str, value: &str, config: &FlipsConfig) -> Option<Condition> {
     let n_flips = config.arriving_flips().count_ones();
     let all = |is_so: fn(CheckOutcome) -> bool, say: fn(&[Code]) -> String| {
-        let codes = words::codes(value)?;
+        let codes = strings::codes(value)?;
         let is_met = codes.iter().all(|code| is_so(judge(config, *code).0));
         Some((say(&codes), is_met))
     };
     let (words, is_met) = match name {
-        "fooled" => all(CheckOutcome::is_fooled, words::goal_fooled)?,
-        "repaired" => all(|outcome| outcome == CheckOutcome::Repaired, words::goal_repaired)?,
-        "noticed" => all(|outcome| outcome == CheckOutcome::Noticed, words::goal_noticed)?,
-        "flips_min" => value.parse().ok().map(|n| (words::goal_least(n), n_flips >= n))?,
-        "flips_max" => value.parse().ok().map(|n| (words::goal_most(n), n_flips <= n))?,
+        "fooled" => all(CheckOutcome::is_fooled, strings::goal_fooled)?,
+        "repaired" => all(|outcome| outcome == CheckOutcome::Repaired, strings::goal_repaired)?,
+        "noticed" => all(|outcome| outcome == CheckOutcome::Noticed, strings::goal_noticed)?,
+        "flips_min" => value.parse().ok().map(|n| (strings::goal_least(n), n_flips >= n))?,
+        "flips_max" => value.parse().ok().map(|n| (strings::goal_most(n), n_flips <= n))?,
         _ => return None,
     };
     Some(Condition { words, is_met: is_met && !config.is_long() })

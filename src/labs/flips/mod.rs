@@ -4,23 +4,23 @@
 //! model. `words` says what came of it, and `challenge` marks goals: all pure. `drawing`, `long`, `bits`, `view`
 //! and `below` are Yew.
 
-mod below;
 mod bits;
 mod challenge;
-mod drawing;
-mod long;
+mod crc_view;
 mod run;
 mod settings;
+mod strings;
+mod svg;
+mod tabs;
 mod view;
-mod words;
 
 use yew::{Html, html};
 
 use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::kit::later::later;
-use crate::kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
+use crate::ui::lazy::later;
 use settings::FlipsConfig;
 
 const LAB: Lab = content::rows::FLIPS;
@@ -51,16 +51,16 @@ later! { pub static PICTURE: PictureQuery = flips_picture::flips_still(still); }
 fn still(shown: &PictureQuery) -> Html {
     let config = FlipsConfig::from_query(&shown.query).0;
     match config.is_long() {
-        true => long::drawing(config.length, shown.room.is_narrow),
-        false => drawing::drawing(&config, &run::judged(&config), shown.room.is_narrow),
+        true => crc_view::drawing(config.length, shown.room.is_narrow),
+        false => svg::drawing(&config, &run::judged(&config), shown.room.is_narrow),
     }
 }
 
 /// What can be hidden: the parts of the page by their class, each with its heading.
 const PARTS: &[Knob] = &[
-    ("beside", words::CONTROLS),
-    ("ways", words::WAYS),
-    ("long", words::LONG),
+    ("beside", strings::CONTROLS),
+    ("ways", strings::WAYS),
+    ("long", strings::LONG),
     labs::PREDICTIONS,
     labs::CHALLENGES,
     labs::TAKE,
@@ -68,5 +68,5 @@ const PARTS: &[Knob] = &[
 
 fn report(query: &str) -> Report {
     let (config, notes) = FlipsConfig::from_query(query);
-    Report { text: words::report(&config), fingerprint: run::fingerprint(&config), notes }
+    Report { text: strings::report(&config), fingerprint: run::fingerprint(&config), notes }
 }

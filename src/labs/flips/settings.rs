@@ -2,9 +2,9 @@
 
 use faultline_model::codes::{N_BITS, N_CHARACTERS};
 
-use super::words;
-use crate::kit::setting::{Config, Control, Count, Setting, Text, Whole, keeps_trace, place, row};
-use crate::link::shortened;
+use super::strings;
+use crate::lab_kit::setting::{Config, Control, Count, Setting, Text, Whole, keeps_trace, place, row};
+use crate::platform::query::shortened;
 
 /// The longest packet that Ethernet carries has so many bits.
 const LENGTH_MAX: u32 = 12_000;
@@ -47,7 +47,7 @@ impl Config for FlipsConfig {
     const SETTINGS: &'static [Setting<Self>] = &[
         row(
             "message",
-            words::MESSAGE_LABEL,
+            strings::MESSAGE_LABEL,
             &Text {
                 place: place!(message),
                 parse: parse_message,
@@ -55,16 +55,16 @@ impl Config for FlipsConfig {
                 control: Control::Text { chars_max: N_CHARACTERS },
             },
         )
-        .hint(words::MESSAGE_HINT),
+        .hint(strings::MESSAGE_HINT),
         row(
             "flips",
-            words::FLIPS_LABEL,
+            strings::FLIPS_LABEL,
             &Text { place: place!(flips), parse: parse_flips, show: show_flips, control: Control::Elsewhere },
         ),
-        row("lost", words::LOST_LABEL, &Count { place: place!(lost), min: 0, max: |_| 5 }),
+        row("lost", strings::LOST_LABEL, &Count { place: place!(lost), min: 0, max: |_| 5 }),
         row(
             "length",
-            words::LENGTH_LABEL,
+            strings::LENGTH_LABEL,
             &Whole {
                 place: place!(length),
                 min: N_BITS,
@@ -121,7 +121,7 @@ pub fn mask(number: u32) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::session::testing;
+    use crate::lab_kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

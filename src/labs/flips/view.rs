@@ -2,21 +2,21 @@
 
 use yew::prelude::*;
 
-use super::below::{self, FlipsVisit};
 use super::bits::Bits;
-use super::drawing::drawing;
 use super::run::{Judged, fingerprint, judged};
 use super::settings::FlipsConfig;
-use super::{long, words};
-use crate::kit::drawers::CHALLENGES_DRAWER;
-use crate::kit::fields::field;
-use crate::kit::frame::{Page, use_frame};
-use crate::kit::later::{later, use_later};
-use crate::kit::session::{Session, use_session};
-use crate::kit::story::use_story;
-use crate::ui::panel::{changing, tool};
+use super::svg::drawing;
+use super::tabs::{self, FlipsVisit};
+use super::{crc_view, strings};
+use crate::lab_kit::controls::field;
+use crate::lab_kit::layout::{Page, use_frame};
+use crate::lab_kit::session::{Session, use_session};
+use crate::lab_kit::story::use_story;
+use crate::lab_kit::tabs::CHALLENGES_DRAWER;
+use crate::ui::lazy::{later, use_later};
+use crate::ui::widgets::{changing, tool};
 
-later! { static DRAWERS: FlipsVisit = flips_below::flips_drawers(below::drawers); }
+later! { static DRAWERS: FlipsVisit = flips_below::flips_drawers(tabs::drawers); }
 
 /// The lab.
 #[component]
@@ -28,7 +28,7 @@ pub fn FlipsLab() -> Html {
     let judged = use_memo(config.clone(), judged);
     let visit = FlipsVisit { session: session.clone(), judged: judged.clone(), frame: frame.clone() };
     let picture = if config.is_long() {
-        long::drawing(config.length, frame.room.is_narrow)
+        crc_view::drawing(config.length, frame.room.is_narrow)
     } else {
         html! { <>{ drawing(config, &judged, frame.room.is_narrow) }<Bits session={session.clone()} /></> }
     };
@@ -36,7 +36,7 @@ pub fn FlipsLab() -> Html {
     let controls = if config.is_long() { field(&session, "length") } else { verdicts(&session, &judged) };
     let page = Page {
         class: "flips simulated",
-        names: [words::STAGE, words::CONTROLS],
+        names: [strings::STAGE, strings::CONTROLS],
         story: story.view(&session, None, frame.opening(CHALLENGES_DRAWER)),
         fingerprint: Some(&|| fingerprint(config)),
         stage,
@@ -54,8 +54,8 @@ fn verdicts(session: &Session<FlipsConfig>, all: &[Judged]) -> Html {
     let verdict = |judged: &Judged| {
         let (class, sign) = look(judged.outcome.is_fooled());
         html! {
-            <li key={words::code(judged.code)} {class}>
-                <span class="sign" aria-hidden="true">{ sign }</span><div>{ changing(words::line(judged)) }</div>
+            <li key={strings::code(judged.code)} {class}>
+                <span class="sign" aria-hidden="true">{ sign }</span><div>{ changing(strings::line(judged)) }</div>
             </li>
         }
     };
@@ -65,11 +65,11 @@ fn verdicts(session: &Session<FlipsConfig>, all: &[Judged]) -> Html {
     };
     html! {
         <>
-            <p class="tools">{ tool(words::RESTORE, session.config.flips != 0, restore) }</p>
+            <p class="tools">{ tool(strings::RESTORE, session.config.flips != 0, restore) }</p>
             <details class={classes!("promises-line", class)}>
                 <summary>
                     <span class="sign" aria-hidden="true">{ sign }</span>
-                    <span role="status">{ changing(words::summary(all)) }</span>
+                    <span role="status">{ changing(strings::summary(all)) }</span>
                 </summary>
                 <ul class="verdicts">{ for all.iter().map(verdict) }</ul>
             </details>

@@ -4,22 +4,22 @@
 //! `cups` say what is drawn, `words` what it comes to, and `challenge` marks goals. The rest is Yew: the `drawing`, the
 //! `view` of the page, and what is fetched later, `below`.
 
-mod below;
 mod challenge;
-mod cups;
-mod drawing;
-mod picture;
+mod pods;
 mod run;
 mod settings;
+mod strings;
+mod svg;
+mod tabs;
 mod view;
-mod words;
+mod view_model;
 
 use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::kit::film_stage;
-use crate::kit::later::later;
-use crate::kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::timeline_page;
 use crate::labs::{self, Knob};
+use crate::ui::lazy::later;
 use settings::HealingConfig;
 use yew::{Html, html};
 
@@ -53,14 +53,14 @@ fn still(shown: &PictureQuery) -> Html {
 /// What can be hidden: the parts of the page by their class, each with its heading.
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
-    ("beside", film_stage::SETTINGS),
-    ("results", film_stage::RESULTS),
-    ("log-panel", film_stage::LOG),
-    ("what-happens", words::WHAT),
-    ("nodes-and-pods", words::CLUSTER),
-    ("silence", words::SILENCE),
-    ("probes", words::PROBES),
-    ("changes", words::CHANGES),
+    ("beside", timeline_page::SETTINGS),
+    ("results", timeline_page::RESULTS),
+    ("log-panel", timeline_page::LOG),
+    ("what-happens", strings::WHAT),
+    ("nodes-and-pods", strings::CLUSTER),
+    ("silence", strings::SILENCE),
+    ("probes", strings::PROBES),
+    ("changes", strings::CHANGES),
     labs::PREDICTIONS,
     labs::CHALLENGES,
     labs::TAKE,
@@ -69,5 +69,5 @@ const PARTS: &[Knob] = &[
 fn report(query: &str) -> Report {
     let (config, notes) = HealingConfig::from_query(query);
     let outcome = run::outcome(&config.run);
-    Report { text: words::report(&config.run, &outcome), fingerprint: outcome.fingerprint(), notes }
+    Report { text: strings::report(&config.run, &outcome), fingerprint: outcome.fingerprint(), notes }
 }

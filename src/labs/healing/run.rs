@@ -6,9 +6,9 @@ use std::rc::Rc;
 use faultline_model::platform::{PlatformOutcome, Settings, run};
 
 use super::settings::seconds;
-use crate::kit::newest::Newest;
-use crate::ui::diary;
-use crate::ui::film::Film;
+use crate::lab_kit::last_result::Newest;
+use crate::viz::playback::event_list;
+use crate::viz::playback::trace_index::Film;
 
 thread_local! {
     static NEWEST: Newest<Settings, PlatformOutcome> = const { Newest::none() };
@@ -22,5 +22,5 @@ pub fn outcome(settings: &Settings) -> Rc<PlatformOutcome> {
 /// The run for the timeline.
 pub fn film(settings: &Settings, outcome: &PlatformOutcome) -> Rc<Film> {
     let stops = outcome.events.iter().map(|event| (seconds(event.at_s), event.what.to_string()));
-    diary::film(stops.collect(), outcome.fingerprint(), seconds(settings.end_s.into()))
+    event_list::film(stops.collect(), outcome.fingerprint(), seconds(settings.end_s.into()))
 }

@@ -3,9 +3,9 @@
 use faultline_model::platform::{Settings, Trouble, Version};
 use faultline_model::tick::Tick;
 
-use super::words;
-use crate::kit::setting::{Choice, Config, Count, Place, Setting, Span, Switch, Whole, keeps_trace, place, row};
-use crate::values::Choices;
+use super::strings;
+use crate::lab_kit::setting::{Choice, Config, Count, Place, Setting, Span, Switch, Whole, keeps_trace, place, row};
+use crate::platform::query_values::Choices;
 
 /// What goes wrong or changes, as links say it.
 pub const TROUBLES: Choices<Trouble> = &[
@@ -65,38 +65,46 @@ pub fn seconds(n: u32) -> Tick {
 impl Config for HealingConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("busy", words::BUSY, &Whole { place: BUSY_PERCENT, min: 10, max: 100, stops: BUSY }),
-        row("trouble", words::TROUBLE, &Choice { place: place!(run.trouble), choices: TROUBLES, name: words::trouble }),
-        row("times", words::TIMES, &Count { place: place!(run.load_times), min: 2, max: |_| 10 }),
-        row("version", words::VERSION, &Choice { place: place!(run.version), choices: VERSIONS, name: words::version }),
-        row("slow", words::SLOW, &Whole { place: place!(run.slow_s), min: 1, max: 1_800, stops: SLOWS }),
-        row("nodes", words::NODES, &Count { place: place!(run.n_nodes), min: 1, max: |_| 10 }),
-        row("pods", words::PODS, &Count { place: place!(run.n_pods), min: 1, max: |_| 50 }),
-        row("limit", words::LIMIT, &Count { place: place!(run.limit), min: 1, max: |_| 10 }),
-        row("start", words::START, &Whole { place: place!(run.start_s), min: 1, max: 300, stops: STARTS }),
-        row("grace", words::GRACE, &Whole { place: place!(run.grace_s), min: 20, max: 600, stops: GRACES }),
-        row("luck", words::LUCK, &Count { place: place!(run.luck_s), min: 0, max: |_| 15 }),
+        row("busy", strings::BUSY, &Whole { place: BUSY_PERCENT, min: 10, max: 100, stops: BUSY }),
+        row(
+            "trouble",
+            strings::TROUBLE,
+            &Choice { place: place!(run.trouble), choices: TROUBLES, name: strings::trouble },
+        ),
+        row("times", strings::TIMES, &Count { place: place!(run.load_times), min: 2, max: |_| 10 }),
+        row(
+            "version",
+            strings::VERSION,
+            &Choice { place: place!(run.version), choices: VERSIONS, name: strings::version },
+        ),
+        row("slow", strings::SLOW, &Whole { place: place!(run.slow_s), min: 1, max: 1_800, stops: SLOWS }),
+        row("nodes", strings::NODES, &Count { place: place!(run.n_nodes), min: 1, max: |_| 10 }),
+        row("pods", strings::PODS, &Count { place: place!(run.n_pods), min: 1, max: |_| 50 }),
+        row("limit", strings::LIMIT, &Count { place: place!(run.limit), min: 1, max: |_| 10 }),
+        row("start", strings::START, &Whole { place: place!(run.start_s), min: 1, max: 300, stops: STARTS }),
+        row("grace", strings::GRACE, &Whole { place: place!(run.grace_s), min: 20, max: 600, stops: GRACES }),
+        row("luck", strings::LUCK, &Count { place: place!(run.luck_s), min: 0, max: |_| 15 }),
         row(
             "tolerate",
-            words::TOLERATION,
+            strings::TOLERATION,
             &Whole { place: place!(run.toleration_s), min: 0, max: 1_800, stops: TOLERATIONS },
         ),
-        row("ready", words::READINESS, &Switch { place: place!(run.has_readiness), is_inverted: false }),
-        row("asks", words::ASKS, &Switch { place: place!(run.asks_database), is_inverted: false }),
-        row("probe", words::PROBE, &Count { place: place!(run.probe_s), min: 1, max: |_| 60 }),
-        row("failures", words::FAILURES, &Count { place: place!(run.n_failures), min: 1, max: |_| 10 }),
-        row("surge", words::SURGE, &Whole { place: place!(run.surge_percent), min: 0, max: 100, stops: PERCENTS }),
+        row("ready", strings::READINESS, &Switch { place: place!(run.has_readiness), is_inverted: false }),
+        row("asks", strings::ASKS, &Switch { place: place!(run.asks_database), is_inverted: false }),
+        row("probe", strings::PROBE, &Count { place: place!(run.probe_s), min: 1, max: |_| 60 }),
+        row("failures", strings::FAILURES, &Count { place: place!(run.n_failures), min: 1, max: |_| 10 }),
+        row("surge", strings::SURGE, &Whole { place: place!(run.surge_percent), min: 0, max: 100, stops: PERCENTS }),
         row(
             "missing",
-            words::UNAVAILABLE,
+            strings::UNAVAILABLE,
             &Whole { place: place!(run.unavailable_percent), min: 0, max: 100, stops: PERCENTS },
         ),
         row(
             "scale",
-            words::TARGET,
-            &Choice { place: place!(run.target_percent), choices: TARGETS, name: words::target },
+            strings::TARGET,
+            &Choice { place: place!(run.target_percent), choices: TARGETS, name: strings::target },
         ),
-        row("run", words::RUN, &Whole { place: MINUTES, min: 3, max: 60, stops: LENGTHS }),
+        row("run", strings::RUN, &Whole { place: MINUTES, min: 3, max: 60, stops: LENGTHS }),
         row("at", "", &Span { place: AT, min: Tick::ZERO, max: Tick(3_600 * Tick::SECOND.0) }),
     ];
 
@@ -117,7 +125,7 @@ pub const AT: Place<HealingConfig, Tick> =
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::session::testing;
+    use crate::lab_kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

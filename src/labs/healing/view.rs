@@ -5,23 +5,23 @@ use std::rc::Rc;
 use faultline_model::platform::{PlatformOutcome, TROUBLE_S};
 use yew::prelude::*;
 
-use super::below::{self, HealingRun, HealingVisit};
-use super::drawing::Drawing;
 use super::run::{film, outcome};
 use super::settings::{AT, HealingConfig, seconds};
-use crate::kit::drawers::PREDICTIONS_DRAWER;
-use crate::kit::film_stage::{FilmParts, Plan, use_stage};
-use crate::kit::later::{later, use_later};
-use crate::kit::session::use_session;
-use crate::ui::film::Film;
-use crate::ui::narrow::{Room, use_room};
-use crate::ui::panel::nothing;
+use super::svg::Drawing;
+use super::tabs::{self, HealingRun, HealingVisit};
+use crate::lab_kit::session::use_session;
+use crate::lab_kit::tabs::PREDICTIONS_DRAWER;
+use crate::lab_kit::timeline_page::{FilmParts, Plan, use_stage};
+use crate::ui::lazy::{later, use_later};
+use crate::ui::viewport::{Room, use_room};
+use crate::ui::widgets::nothing;
+use crate::viz::playback::trace_index::Film;
 
 static PLAN: Plan<HealingConfig> =
     Plan { class: "simulated healing", at: AT, chosen: &["busy", "trouble"], on_end: PREDICTIONS_DRAWER };
 
-later! { static PROMISES: HealingVisit = healing_below::healing_promises(below::promises); }
-later! { static DRAWERS: HealingVisit = healing_below::healing_drawers(below::drawers); }
+later! { static PROMISES: HealingVisit = healing_below::healing_promises(tabs::promises); }
+later! { static DRAWERS: HealingVisit = healing_below::healing_drawers(tabs::drawers); }
 
 /// A run, ready to be shown.
 struct DrawnHealing {

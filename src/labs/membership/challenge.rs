@@ -6,10 +6,10 @@ use faultline_model::tick::Tick;
 
 use super::run::Watched;
 use super::settings::MembershipConfig;
-use super::words;
-use crate::experiment::words as labels;
-use crate::kit::setting::Config;
-use crate::ui::challenges::Condition;
+use super::strings;
+use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::setting::Config;
+use crate::lab_kit::sim::strings as labels;
 
 /// Marks one condition; none that this lab does not know.
 pub fn condition(name: &str, value: &str, config: &MembershipConfig, watched: &Watched) -> Option<Condition> {
@@ -24,12 +24,12 @@ pub fn condition(name: &str, value: &str, config: &MembershipConfig, watched: &W
     let beliefs = &watched.beliefs;
     let count = |n: usize| (Some(n as u64), n.to_string());
     let (label, (now, shown)) = match subject {
-        "wrong" => (words::GOAL_WRONG, count(beliefs.alarms.len())),
-        "crashes" => (words::GOAL_CRASHES, count(beliefs.deaths.len())),
-        "known_ms" => (words::GOAL_KNOWN, lasting(slowest(&beliefs.deaths))),
+        "wrong" => (strings::GOAL_WRONG, count(beliefs.alarms.len())),
+        "crashes" => (strings::GOAL_CRASHES, count(beliefs.deaths.len())),
+        "known_ms" => (strings::GOAL_KNOWN, lasting(slowest(&beliefs.deaths))),
         "stuck_ms" => {
             let longest = longest_hold(&config.script.steps, watched.experiment.recording.end());
-            (words::GOAL_STUCK, lasting(Some(longest)))
+            (strings::GOAL_STUCK, lasting(Some(longest)))
         }
         _ => return None,
     };
@@ -42,7 +42,7 @@ pub fn condition(name: &str, value: &str, config: &MembershipConfig, watched: &W
 /// A time in milliseconds, and as it is shown.
 fn lasting(time: Option<Tick>) -> (Option<u64>, String) {
     let ms = time.map(|time| time.0.div_ceil(1_000));
-    (ms, ms.map_or_else(|| words::NOT_YET.to_owned(), |ms| ms.to_string()))
+    (ms, ms.map_or_else(|| strings::NOT_YET.to_owned(), |ms| ms.to_string()))
 }
 
 /// How long it took until all knew of every crash; nothing where they do not, or nobody crashed.

@@ -5,23 +5,23 @@
 //! plays the same crash among many more servers. `words` says what comes of it, `challenge` what goals ask; the rest is
 //! Yew.
 
-mod below;
 mod challenge;
-mod crowd;
-mod drawing;
-mod living;
+mod large_cluster;
+mod live;
 mod run;
 mod settings;
-mod square;
+mod strings;
+mod svg;
+mod tabs;
 mod view;
-mod words;
+mod view_matrix;
 
 use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::experiment::words as labels;
-use crate::kit::later::later;
-use crate::kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, Knob};
+use crate::ui::lazy::later;
 use run::Watched;
 use settings::MembershipConfig;
 use yew::{Html, html};
@@ -54,19 +54,19 @@ later! { pub static PICTURE: PictureQuery = membership_picture::membership_still
 
 /// The picture of a scenario, to look at.
 fn still(shown: &PictureQuery) -> Html {
-    crate::living::still::<MembershipConfig>(shown)
+    crate::lab_kit::live::still::<MembershipConfig>(shown)
         .unwrap_or_else(|| view::still(&MembershipConfig::from_query(&shown.query).0, shown.room))
 }
 
 /// What can be hidden: the parts of the page by their class, each with its heading.
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
-    ("beside", words::CONTROLS),
+    ("beside", strings::CONTROLS),
     ("deeds-of-lab", labels::DEEDS),
-    ("stages", words::STAGES),
-    ("crowd", words::CROWD),
-    ("detector", words::DETECTOR),
-    ("network", words::NETWORK),
+    ("stages", strings::STAGES),
+    ("crowd", strings::CROWD),
+    ("detector", strings::DETECTOR),
+    ("network", strings::NETWORK),
     ("through-time", labels::THROUGH_TIME),
     ("log-panel", labels::LOG),
     ("held", labels::HELD),
@@ -77,11 +77,11 @@ const PARTS: &[Knob] = &[
 ];
 
 fn report(query: &str) -> Report {
-    if let Some(report) = crate::living::report_on::<MembershipConfig>(query) {
+    if let Some(report) = crate::lab_kit::live::report_on::<MembershipConfig>(query) {
         return report;
     }
     let (config, notes) = MembershipConfig::from_query(query);
     let watched = Watched::of(&config);
     let fingerprint = watched.experiment.recording.fingerprint();
-    Report { text: words::report(&config, &watched), fingerprint, notes }
+    Report { text: strings::report(&config, &watched), fingerprint, notes }
 }

@@ -8,7 +8,7 @@ use faultline_model::trace::Payload;
 use faultline_model::world::run;
 
 use super::settings::MembershipConfig;
-use crate::experiment::Experiment;
+use crate::lab_kit::sim::Experiment;
 
 /// A run with what its servers believed.
 #[derive(Clone)]

@@ -10,11 +10,13 @@ use faultline_model::protocols::membership::{Detector, Membership, Swim};
 use faultline_model::tick::Tick;
 use faultline_model::world::Setup;
 
-use super::words;
-use crate::experiment::live;
-use crate::experiment::script::{self, Script, Scripted};
-use crate::kit::setting::{Choice, Config, Count, FIELD, Percent, Setting, Span, Text, Whole, keeps_trace, place, row};
-use crate::values::{Choices, millionths, parse_latency, steps_pair};
+use super::strings;
+use crate::lab_kit::setting::{
+    Choice, Config, Count, FIELD, Percent, Setting, Span, Text, Whole, keeps_trace, place, row,
+};
+use crate::lab_kit::sim::live_params;
+use crate::lab_kit::sim::scenario::{self, Script, Scripted};
+use crate::platform::query_values::{Choices, millionths, parse_latency, steps_pair};
 
 /// What happens unless the link says otherwise: a server crashes.
 const STEPS: &str = "1300 crash r3";
@@ -143,44 +145,44 @@ impl Scripted for MembershipConfig {
 impl Config for MembershipConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        live::until(),
-        row("servers", words::SERVERS, &Count { place: place!(servers), min: 3, max: |_| REPLICAS_MAX }),
-        row("way", words::WAY, &Choice { place: place!(way), choices: WAYS, name: words::way }),
-        row("helpers", words::HELPERS, &Count { place: place!(helpers), min: 0, max: |_| 5 }),
-        row("patience", words::PATIENCE, &Count { place: place!(patience), min: 0, max: |_| 10 }),
+        live_params::until(),
+        row("servers", strings::SERVERS, &Count { place: place!(servers), min: 3, max: |_| REPLICAS_MAX }),
+        row("way", strings::WAY, &Choice { place: place!(way), choices: WAYS, name: strings::way }),
+        row("helpers", strings::HELPERS, &Count { place: place!(helpers), min: 0, max: |_| 5 }),
+        row("patience", strings::PATIENCE, &Count { place: place!(patience), min: 0, max: |_| 10 }),
         row(
             "every",
-            words::EVERY,
+            strings::EVERY,
             &Span { place: place!(interval), min: Tick(100_000), max: Tick(10 * Tick::SECOND.0) },
         ),
         row(
             "answer",
-            words::ANSWER,
+            strings::ANSWER,
             &Span { place: place!(answer), min: Tick(10_000), max: Tick(10 * Tick::SECOND.0) },
         ),
-        row("silence", words::SILENCE, &Span { place: place!(silence), min: Tick(100_000), max: Tick::MINUTE }),
-        row("phi", words::PHI, &Count { place: place!(phi), min: 1, max: |_| 16 }),
+        row("silence", strings::SILENCE, &Span { place: place!(silence), min: Tick(100_000), max: Tick::MINUTE }),
+        row("phi", strings::PHI, &Count { place: place!(phi), min: 1, max: |_| 16 }),
         row(
             "assume",
-            words::INTERVALS,
-            &Choice { place: place!(intervals), choices: INTERVALS, name: words::intervals },
+            strings::INTERVALS,
+            &Choice { place: place!(intervals), choices: INTERVALS, name: strings::intervals },
         ),
         row(
             "lat",
-            words::LATENCY,
+            strings::LATENCY,
             &Text { place: place!(latency), parse: parse_latency, show: Latency::to_string, control: FIELD },
         )
-        .hint(words::LATENCY_HINT),
-        row("loss", words::LOSS, &Percent { place: place!(loss) }),
+        .hint(strings::LATENCY_HINT),
+        row("loss", strings::LOSS, &Percent { place: place!(loss) }),
         row(
             "crowd",
-            words::CROWD_SIZE,
+            strings::CROWD_SIZE,
             &Whole { place: place!(crowd), min: 3, max: NODES_MAX, stops: &[10, 30, 100, 300, 1_000] },
         ),
-        script::seed(),
-        script::steps(),
-        script::at(),
-        live::changes(),
+        scenario::seed(),
+        scenario::steps(),
+        scenario::at(),
+        live_params::changes(),
     ];
 
     keeps_trace!(script.trace);
@@ -189,7 +191,7 @@ impl Config for MembershipConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::session::testing;
+    use crate::lab_kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

@@ -6,24 +6,24 @@ use faultline_model::protocols::membership::{Beliefs, Death};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::drawing::{Moment, layout, picture};
 use super::run::Watched;
 use super::settings::{MembershipConfig, Way};
-use super::{below, words};
-use crate::experiment::held_at;
-use crate::experiment::kinds::MEMBERSHIP;
-use crate::experiment::scene::{Scene, System, Visit, use_run, use_scene};
-use crate::experiment::script::Scripted;
-use crate::kit::fields::fields;
-use crate::kit::frame::Page;
-use crate::kit::later::{later, use_later};
-use crate::kit::session::Session;
-use crate::living;
-use crate::ui::cluster::{Cluster, animated};
-use crate::ui::cluster_state::ClusterState;
-use crate::ui::desk::Desk;
-use crate::ui::narrow::Room;
-use crate::ui::panel::changing;
+use super::svg::{Moment, layout, picture};
+use super::{strings, tabs};
+use crate::lab_kit::controls::fields;
+use crate::lab_kit::layout::Page;
+use crate::lab_kit::live;
+use crate::lab_kit::session::Session;
+use crate::lab_kit::sim::held_at;
+use crate::lab_kit::sim::message_styles::MEMBERSHIP;
+use crate::lab_kit::sim::replay::{Scene, System, Visit, use_run, use_scene};
+use crate::lab_kit::sim::scenario::Scripted;
+use crate::ui::lazy::{later, use_later};
+use crate::ui::viewport::Room;
+use crate::ui::widgets::changing;
+use crate::viz::cluster::controls::Desk;
+use crate::viz::cluster::state::ClusterState;
+use crate::viz::cluster::{Cluster, animated};
 
 /// A visit with what came of its run.
 #[derive(Clone)]
@@ -32,11 +32,11 @@ pub struct MembershipVisit {
     pub watched: Watched,
 }
 
-later! { static DEEDS: MembershipVisit = membership_below::membership_deeds(below::deeds); }
-later! { static PROMISES: MembershipVisit = membership_below::membership_promises(below::promises); }
-later! { static DRAWERS: MembershipVisit = membership_below::membership_drawers(below::drawers); }
+later! { static DEEDS: MembershipVisit = membership_below::membership_deeds(tabs::deeds); }
+later! { static PROMISES: MembershipVisit = membership_below::membership_promises(tabs::promises); }
+later! { static DRAWERS: MembershipVisit = membership_below::membership_drawers(tabs::drawers); }
 
-later! { static LIVING: Session<MembershipConfig> = membership_living::membership_living(living::page); }
+later! { static LIVING: Session<MembershipConfig> = membership_living::membership_living(live::page); }
 
 /// The lab: a run that ends, or one in which people go on and on.
 #[component]
@@ -61,7 +61,7 @@ fn Staged(Visit { session }: &Visit<MembershipConfig>) -> Html {
     let chosen = scene.still("beside", |scene| fields(&scene.session, "sizes", chosen(scene.config().way)));
     scene.view(Page {
         class: "simulated membership",
-        names: [words::STAGE, words::CONTROLS],
+        names: [strings::STAGE, strings::CONTROLS],
         stage: stage(&shown, deeds.of(&shown)),
         controls: html! { <>{ chosen }{ promises.of(&shown) }</> },
         below: drawers.of(&shown),
@@ -106,17 +106,17 @@ fn stages(beliefs: &Beliefs, at: Tick) -> Html {
         stage(death).filter(|when| *when <= at).map(|when| when - death.at)
     };
     let stages = [
-        (words::FIRST_SUSPECTED, after(|death| death.suspected)),
-        (words::FIRST_DECLARED, after(|death| death.declared)),
-        (words::ALL_KNOW, after(|death| death.known)),
+        (strings::FIRST_SUSPECTED, after(|death| death.suspected)),
+        (strings::FIRST_DECLARED, after(|death| death.declared)),
+        (strings::ALL_KNOW, after(|death| death.known)),
     ];
     let stage = |(name, after): (&'static str, Option<Tick>)| {
-        let shown = after.map_or_else(|| words::NOT_YET.to_owned(), words::seconds);
+        let shown = after.map_or_else(|| strings::NOT_YET.to_owned(), strings::seconds);
         html! { <div key={name} class={after.map(|_| "reached")}><dt>{ name }</dt><dd>{ changing(shown) }</dd></div> }
     };
     html! {
-        <section class="stages" aria-label={words::STAGES}>
-            <p>{ changing(words::since(last)) }</p>
+        <section class="stages" aria-label={strings::STAGES}>
+            <p>{ changing(strings::since(last)) }</p>
             if !beliefs.deaths.is_empty() { <dl>{ for stages.into_iter().map(stage) }</dl> }
         </section>
     }

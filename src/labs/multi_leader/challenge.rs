@@ -5,18 +5,18 @@ use faultline_model::protocols::multi_leader::Conflicts;
 
 use super::run::MultiLeaderRun;
 use super::settings::MultiConfig;
-use super::words;
-use crate::experiment::account::Account;
-use crate::experiment::breaker::goal;
-use crate::experiment::words as labels;
-use crate::ui::challenges::Condition;
+use super::strings;
+use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::sim::client_stats::Account;
+use crate::lab_kit::sim::counterexample::goal;
+use crate::lab_kit::sim::strings as labels;
 
 /// Marks one condition; none that this lab does not know.
 pub fn condition(name: &str, value: &str, config: &MultiConfig, run: &MultiLeaderRun) -> Option<Condition> {
     let account = &run.account;
     if name == "converged" {
         let now = labels::converged(account);
-        return Some(Condition { words: labels::goal(words::GOAL_CONVERGED, "", value, now), is_met: now == value });
+        return Some(Condition { words: labels::goal(strings::GOAL_CONVERGED, "", value, now), is_met: now == value });
     }
     if let Some(broken) = goal::condition(name, value, config, &account.experiment) {
         return Some(broken);
@@ -35,16 +35,16 @@ pub fn condition(name: &str, value: &str, config: &MultiConfig, run: &MultiLeade
 fn count(subject: &str, config: &MultiConfig, run: &MultiLeaderRun) -> Option<(&'static str, usize)> {
     let account = &run.account;
     Some(match subject {
-        "between_ms" => (words::BETWEEN, (config.between.0 / 1_000) as usize),
-        "conflicts" => (words::GOAL_CONFLICTS, account.conflicts.len()),
-        "lost" => (words::LOST, run.losses.len()),
-        "overtook" => (words::OVERTOOK, run.travel.n_overtook),
-        "refused" => (words::GOAL_REFUSED, account.n_refused()),
-        "steps" => (words::GOAL_STEPS, config.script.steps.len()),
-        "values" => (words::GOAL_VALUES, n_values(config, account)),
-        "write_ms" => (words::GOAL_WRITE_MS, slowest_write_ms(account)),
-        "writes" => (words::GOAL_WRITES, account.operations().iter().filter(|it| it.action.is_write()).count()),
-        "writers" => (words::GOAL_WRITERS, n_writers(config, account)),
+        "between_ms" => (strings::BETWEEN, (config.between.0 / 1_000) as usize),
+        "conflicts" => (strings::GOAL_CONFLICTS, account.conflicts.len()),
+        "lost" => (strings::LOST, run.losses.len()),
+        "overtook" => (strings::OVERTOOK, run.travel.n_overtook),
+        "refused" => (strings::GOAL_REFUSED, account.n_refused()),
+        "steps" => (strings::GOAL_STEPS, config.script.steps.len()),
+        "values" => (strings::GOAL_VALUES, n_values(config, account)),
+        "write_ms" => (strings::GOAL_WRITE_MS, slowest_write_ms(account)),
+        "writes" => (strings::GOAL_WRITES, account.operations().iter().filter(|it| it.action.is_write()).count()),
+        "writers" => (strings::GOAL_WRITERS, n_writers(config, account)),
         _ => return None,
     })
 }
@@ -88,11 +88,11 @@ fn n_writers(config: &MultiConfig, account: &Account) -> usize {
 mod tests {
     use super::*;
     use crate::content::challenges_of;
-    use crate::kit::setting::Config;
+    use crate::lab_kit::setting::Config;
     use crate::labs::multi_leader::LAB;
 
     fn marked(query: &str) -> (MultiConfig, MultiLeaderRun) {
-        let config = MultiConfig::from_query(&crate::link::from_readable(query)).0;
+        let config = MultiConfig::from_query(&crate::platform::query::from_readable(query)).0;
         let run = MultiLeaderRun::of(&config);
         (config, run)
     }

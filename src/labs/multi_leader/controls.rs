@@ -3,10 +3,10 @@
 use yew::prelude::*;
 
 use super::settings::MultiConfig;
-use super::words;
-use crate::kit::fields::{field, fields};
-use crate::kit::session::Session;
-use crate::ui::panel::panel;
+use super::strings;
+use crate::lab_kit::controls::{field, fields};
+use crate::lab_kit::session::Session;
+use crate::ui::widgets::panel;
 
 type Leaders = Session<MultiConfig>;
 
@@ -22,10 +22,10 @@ pub fn sizes(session: &Leaders) -> Html {
 
 /// What is written, and who sends it where.
 pub fn more(session: &Leaders) -> Html {
-    panel("more", words::MORE, vec![fields(session, "", &["story", "followers", "topology", "ask"])])
+    panel("more", strings::MORE, vec![fields(session, "", &["story", "followers", "topology", "ask"])])
 }
 
 /// The network and its luck.
 pub fn network(session: &Leaders) -> Html {
-    panel("network", words::NETWORK, vec![fields(session, "", &["lat", "loss", "dup", "seed"])])
+    panel("network", strings::NETWORK, vec![fields(session, "", &["lat", "loss", "dup", "seed"])])
 }

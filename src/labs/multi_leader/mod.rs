@@ -3,23 +3,23 @@
 //! `settings` are what a link carries. `run` puts it to the model: the run itself, the same traffic under one far
 //! leader, and under the other topologies. `words` says what comes of it, `challenge` what goals ask; the rest is Yew.
 
-mod below;
 mod challenge;
-mod compare;
 mod controls;
-mod living;
+mod live;
 mod panels;
 mod run;
 mod settings;
+mod strings;
+mod tabs;
+mod version_vectors;
 mod view;
-mod words;
 
 use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::experiment::words as labels;
-use crate::kit::later::later;
-use crate::kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, Knob};
+use crate::ui::lazy::later;
 use run::MultiLeaderRun;
 use settings::MultiConfig;
 use yew::{Html, html};
@@ -49,21 +49,21 @@ later! { pub static PICTURE: PictureQuery = multi_leader_picture::multi_leader_s
 
 /// The picture of a scenario, to look at.
 fn still(shown: &PictureQuery) -> Html {
-    crate::living::still::<MultiConfig>(shown)
+    crate::lab_kit::live::still::<MultiConfig>(shown)
         .unwrap_or_else(|| view::picture(&MultiConfig::from_query(&shown.query).0, shown.room.picture()))
 }
 
 /// What can be hidden: the parts of the page by their class, each with its heading.
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
-    ("beside", words::SIZES),
+    ("beside", strings::SIZES),
     ("deeds-of-lab", labels::DEEDS),
-    ("conflicts-of-leaders", words::CONFLICTS_PANEL),
-    ("far", words::FAR),
-    ("comparing", words::COMPARING),
-    ("topologies", words::TOPOLOGIES),
-    ("network", words::NETWORK),
-    ("more", words::MORE),
+    ("conflicts-of-leaders", strings::CONFLICTS_PANEL),
+    ("far", strings::FAR),
+    ("comparing", strings::COMPARING),
+    ("topologies", strings::TOPOLOGIES),
+    ("network", strings::NETWORK),
+    ("more", strings::MORE),
     ("through-time", labels::THROUGH_TIME),
     ("log-panel", labels::LOG),
     ("held", labels::HELD),
@@ -74,11 +74,11 @@ const PARTS: &[Knob] = &[
 ];
 
 fn report(query: &str) -> Report {
-    if let Some(report) = crate::living::report_on::<MultiConfig>(query) {
+    if let Some(report) = crate::lab_kit::live::report_on::<MultiConfig>(query) {
         return report;
     }
     let (config, notes) = MultiConfig::from_query(query);
     let run = MultiLeaderRun::of(&config);
     let fingerprint = run.account.experiment.recording.fingerprint();
-    Report { text: words::report(&config, &run), fingerprint, notes }
+    Report { text: strings::report(&config, &run), fingerprint, notes }
 }

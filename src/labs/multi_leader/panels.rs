@@ -6,20 +6,20 @@ use yew::prelude::*;
 
 use super::run::{self, MultiLeaderRun, Travel, exact, writes_at};
 use super::settings::{MultiConfig, TOPOLOGIES};
-use super::words;
-use crate::experiment::account::Account;
-use crate::experiment::words as labels;
-use crate::ui::panel::{hint, panel, paragraph};
+use super::strings;
+use crate::lab_kit::sim::client_stats::Account;
+use crate::lab_kit::sim::strings as labels;
 use crate::ui::table::{Row, head, row, table, text};
+use crate::ui::widgets::{hint, panel, paragraph};
 
 /// Which writes conflict, by which vectors, and which are lost.
 pub fn conflicts(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
     let account = &run.account;
-    let one = |(at, conflict): (usize, &crate::experiment::conflicts::Conflict)| {
+    let one = |(at, conflict): (usize, &crate::lab_kit::sim::conflicts::Conflict)| {
         html! {
             <li key={at}>
                 { labels::conflict(conflict, account.operations()) }{ ". " }
-                <code>{ words::vectors(conflict, run).unwrap_or_default() }</code>
+                <code>{ strings::vectors(conflict, run).unwrap_or_default() }</code>
             </li>
         }
     };
@@ -29,36 +29,36 @@ pub fn conflicts(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
     }];
     if config.conflicts == Conflicts::LastWriteWins {
         let lost = run.lost();
-        let line = |(at, lost)| html! { <li key={at}>{ words::lost(lost, account.operations()) }</li> };
-        parts.push(html! { <h3>{ words::LOST }</h3> });
+        let line = |(at, lost)| html! { <li key={at}>{ strings::lost(lost, account.operations()) }</li> };
+        parts.push(html! { <h3>{ strings::LOST }</h3> });
         parts.push(match lost.is_empty() {
-            true => paragraph(words::NOTHING_LOST),
+            true => paragraph(strings::NOTHING_LOST),
             false => html! { <ul>{ for lost.iter().enumerate().map(line) }</ul> },
         });
     }
-    parts.push(hint(words::CONFLICTS_HINT));
-    panel("conflicts-of-leaders", words::CONFLICTS_PANEL, parts)
+    parts.push(hint(strings::CONFLICTS_HINT));
+    panel("conflicts-of-leaders", strings::CONFLICTS_PANEL, parts)
 }
 
 /// What a write takes with a leader in each data centre, and with one in the first.
 pub fn far(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
     let (near, far) = (&run.account, &run::far(config));
     let of_site = |site: u8| {
-        let times = |account: &Account| words::times(writes_at(account, config, site));
+        let times = |account: &Account| strings::times(writes_at(account, config, site));
         let cell = |account: &Account, exact| {
             let exact: Option<_> = exact;
-            html! { <>{ times(account) }<small>{ exact.map(words::exact).unwrap_or_default() }</small></> }
+            html! { <>{ times(account) }<small>{ exact.map(strings::exact).unwrap_or_default() }</small></> }
         };
         let exact = exact(config, site);
         let cells = vec![cell(near, exact.map(|exact| exact.0)), cell(far, exact.map(|exact| exact.1))];
-        Row { class: "", name: text(words::site(site)), cells }
+        Row { class: "", name: text(strings::site(site)), cells }
     };
     let count = |name, of: fn(&Account) -> usize| row(name, vec![of(near).to_string(), of(far).to_string()]);
     let mut rows: Vec<Row> = (0..config.sites).map(of_site).collect();
-    rows.push(count(words::NO_ANSWER, Account::n_refused));
-    rows.push(count(words::LOST_WRITES, |account| account.n_violations(Property::NoAckedWriteLost)));
-    rows.push(count(words::N_CONFLICTS, |account| account.conflicts.len()));
-    panel("far", words::FAR, vec![table(words::FAR, &head(&words::FAR_COLUMNS), rows), hint(words::FAR_HINT)])
+    rows.push(count(strings::NO_ANSWER, Account::n_refused));
+    rows.push(count(strings::LOST_WRITES, |account| account.n_violations(Property::NoAckedWriteLost)));
+    rows.push(count(strings::N_CONFLICTS, |account| account.conflicts.len()));
+    panel("far", strings::FAR, vec![table(strings::FAR, &head(&strings::FAR_COLUMNS), rows), hint(strings::FAR_HINT)])
 }
 
 /// Who sends to whom, in small: a ring has a direction.
@@ -84,15 +84,15 @@ pub fn topologies(config: &MultiConfig) -> Html {
     let line = |((_, topology), travel): (&(&str, Topology), &Travel)| Row {
         class: if *topology == config.topology { "own" } else { "" },
         name: html! {
-            <span class="way">{ sketch(*topology, config.sites) }{ words::topology(*topology) }</span>
+            <span class="way">{ sketch(*topology, config.sites) }{ strings::topology(*topology) }</span>
         },
-        cells: words::travel(travel).into_iter().map(text).collect(),
+        cells: strings::travel(travel).into_iter().map(text).collect(),
     };
     let rows = TOPOLOGIES.iter().zip(&run::topologies(config)).map(line).collect();
-    let mut parts = vec![table(words::TOPOLOGIES, &head(&words::TOPOLOGY_COLUMNS), rows)];
+    let mut parts = vec![table(strings::TOPOLOGIES, &head(&strings::TOPOLOGY_COLUMNS), rows)];
     if config.sites == 2 {
-        parts.push(paragraph(words::TWO_ALIKE));
+        parts.push(paragraph(strings::TWO_ALIKE));
     }
-    parts.push(hint(words::TOPOLOGIES_HINT));
-    panel("topologies", words::TOPOLOGIES, parts)
+    parts.push(hint(strings::TOPOLOGIES_HINT));
+    panel("topologies", strings::TOPOLOGIES, parts)
 }

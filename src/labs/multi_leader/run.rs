@@ -16,9 +16,9 @@ use faultline_model::version::Dot;
 use faultline_model::world::run;
 
 use super::settings::{MultiConfig, TOPOLOGIES};
-use crate::experiment::account::{Account, Latencies};
-use crate::experiment::held_at;
-use crate::experiment::script::Scripted;
+use crate::lab_kit::sim::client_stats::{Account, Latencies};
+use crate::lab_kit::sim::held_at;
+use crate::lab_kit::sim::scenario::Scripted;
 
 /// What came of the scenario.
 #[derive(Clone, PartialEq)]
@@ -211,22 +211,22 @@ fn overtook(entry: &Entry, known: &[Dot], all: &[Taken]) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::experiment::script::Scripted;
-    use crate::kit::setting::Config;
+    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::sim::scenario::Scripted;
 
     fn config(query: &str) -> MultiConfig {
-        MultiConfig::from_query(&crate::link::from_readable(query)).0
+        MultiConfig::from_query(&crate::platform::query::from_readable(query)).0
     }
 
     #[test]
     fn what_cards_call_the_least_is_what_the_search_finds() {
-        use crate::experiment::breaker::testing::least;
+        use crate::lab_kit::sim::counterexample::testing::least;
         least::<MultiConfig, _>(&[("least-lost-in-conflict", Property::NoAckedWriteLost)], question);
     }
 
     #[test]
     fn what_is_found_breaks_the_promise_in_the_lab() {
-        use crate::experiment::breaker::testing::broken;
+        use crate::lab_kit::sim::counterexample::testing::broken;
         let experiment = |config: &MultiConfig| MultiLeaderRun::of(config).account.experiment;
         for query in ["", "sites=3&followers=0", "conflicts=merge&lat=5ms"] {
             assert!(!broken::<MultiConfig, _>(query, question, experiment).is_empty(), "{query}");

@@ -11,14 +11,16 @@ use faultline_model::tick::Tick;
 use faultline_model::version::{Dot, VersionVector};
 use faultline_model::world::{Routing, Setup};
 
-use super::words;
-use crate::experiment::live;
-use crate::experiment::script::{self, Script, Scripted};
-use crate::kit::setting::{
+use super::strings;
+use crate::lab_kit::setting::{
     Choice, Config, Control, Count, FIELD, Percent, Place, Setting, Text, keeps_trace, place, row,
 };
-use crate::link::shortened;
-use crate::values::{Choices, millionths, n_clients, parse_count, parse_latency, parse_span, steps_pair};
+use crate::lab_kit::sim::live_params;
+use crate::lab_kit::sim::scenario::{self, Script, Scripted};
+use crate::platform::query::shortened;
+use crate::platform::query_values::{
+    Choices, millionths, n_clients, parse_count, parse_latency, parse_span, steps_pair,
+};
 
 /// The fewest data centres and the most.
 const SITES: (u8, u8) = (2, 3);
@@ -244,37 +246,37 @@ const COMPARED: (Counts, Counts) = (Counts([2, 1, 0]), Counts([1, 2, 0]));
 impl Config for MultiConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        live::until(),
-        row("story", words::STORY, &Choice { place: STORY, choices: STORIES, name: words::story }),
-        row("sites", words::SITES, &Count { place: place!(sites), min: SITES.0, max: |_| SITES.1 }),
-        row("followers", words::FOLLOWERS, &Count { place: place!(followers), min: 0, max: |_| FOLLOWERS_MAX }),
+        live_params::until(),
+        row("story", strings::STORY, &Choice { place: STORY, choices: STORIES, name: strings::story }),
+        row("sites", strings::SITES, &Count { place: place!(sites), min: SITES.0, max: |_| SITES.1 }),
+        row("followers", strings::FOLLOWERS, &Count { place: place!(followers), min: 0, max: |_| FOLLOWERS_MAX }),
         row(
             "topology",
-            words::TOPOLOGY,
-            &Choice { place: place!(topology), choices: TOPOLOGIES, name: words::topology },
+            strings::TOPOLOGY,
+            &Choice { place: place!(topology), choices: TOPOLOGIES, name: strings::topology },
         ),
         row(
             "conflicts",
-            words::CONFLICTS,
-            &Choice { place: place!(conflicts), choices: CONFLICTS, name: words::conflicts },
+            strings::CONFLICTS,
+            &Choice { place: place!(conflicts), choices: CONFLICTS, name: strings::conflicts },
         ),
         row(
             "between",
-            words::BETWEEN,
+            strings::BETWEEN,
             &Text { place: place!(between), parse: parse_between, show: |between| between.compact(), control: BETWEEN },
         ),
-        row("ask", words::ASK, &Choice { place: place!(routing), choices: ASKS, name: words::ask }),
+        row("ask", strings::ASK, &Choice { place: place!(routing), choices: ASKS, name: strings::ask }),
         row(
             "lat",
-            words::LATENCY,
+            strings::LATENCY,
             &Text { place: place!(latency), parse: parse_latency, show: Latency::to_string, control: FIELD },
         )
-        .hint(words::LATENCY_HINT),
-        row("loss", words::LOSS, &Percent { place: place!(loss) }),
-        row("dup", words::DUPLICATION, &Percent { place: place!(duplication) }),
+        .hint(strings::LATENCY_HINT),
+        row("loss", strings::LOSS, &Percent { place: place!(loss) }),
+        row("dup", strings::DUPLICATION, &Percent { place: place!(duplication) }),
         row(
             "a",
-            words::VERSION_A,
+            strings::VERSION_A,
             &Text {
                 place: place!(compared.0),
                 parse: parse_counts,
@@ -284,7 +286,7 @@ impl Config for MultiConfig {
         ),
         row(
             "b",
-            words::VERSION_B,
+            strings::VERSION_B,
             &Text {
                 place: place!(compared.1),
                 parse: parse_counts,
@@ -292,12 +294,12 @@ impl Config for MultiConfig {
                 control: Control::Elsewhere,
             },
         ),
-        script::seed(),
-        script::steps(),
-        script::at(),
+        scenario::seed(),
+        scenario::steps(),
+        scenario::at(),
         row(
             "gap",
-            words::GAP,
+            strings::GAP,
             &Text {
                 place: place!(gap),
                 parse: |text| parse_span(text, Tick::ZERO, GAP_MAX),
@@ -305,7 +307,7 @@ impl Config for MultiConfig {
                 control: Control::Slider { min: 0, max: (GAP_MAX.0 / 1_000) as i32, unit: "ms" },
             },
         ),
-        live::changes(),
+        live_params::changes(),
     ];
 
     keeps_trace!(script.trace);
@@ -341,7 +343,7 @@ impl fmt::Display for Counts {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::session::testing;
+    use crate::lab_kit::session::testing;
     use expect_test::expect;
     use faultline_model::version::Order;
     use proptest::prelude::*;

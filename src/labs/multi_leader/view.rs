@@ -7,29 +7,29 @@ use faultline_model::protocols::multi_leader::Conflicts;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::below;
 use super::controls::sizes;
 use super::run::MultiLeaderRun;
 use super::settings::MultiConfig;
-use super::words;
-use crate::experiment::Experiment;
-use crate::experiment::kinds::MULTI_LEADER;
-use crate::experiment::scene::{Scene, System, Visit, use_run, use_scene};
-use crate::experiment::script::Scripted;
-use crate::kit::frame::Page;
-use crate::kit::later::{later, use_later};
-use crate::kit::session::Session;
-use crate::living;
-use crate::ui::cluster::{Cluster, still_cluster};
-use crate::ui::cluster_layout::Size;
+use super::strings;
+use super::tabs;
+use crate::lab_kit::layout::Page;
+use crate::lab_kit::live;
+use crate::lab_kit::session::Session;
+use crate::lab_kit::sim::Experiment;
+use crate::lab_kit::sim::message_styles::MULTI_LEADER;
+use crate::lab_kit::sim::replay::{Scene, System, Visit, use_run, use_scene};
+use crate::lab_kit::sim::scenario::Scripted;
+use crate::ui::lazy::{later, use_later};
+use crate::viz::cluster::layout::Size;
+use crate::viz::cluster::{Cluster, still_cluster};
 
 type MultiScene = Scene<MultiConfig>;
 
-later! { static DEEDS: MultiScene = multi_leader_below::multi_leader_deeds(below::deeds); }
-later! { static PROMISES: MultiScene = multi_leader_below::multi_leader_promises(below::promises); }
-later! { static DRAWERS: MultiScene = multi_leader_below::multi_leader_drawers(below::drawers); }
+later! { static DEEDS: MultiScene = multi_leader_below::multi_leader_deeds(tabs::deeds); }
+later! { static PROMISES: MultiScene = multi_leader_below::multi_leader_promises(tabs::promises); }
+later! { static DRAWERS: MultiScene = multi_leader_below::multi_leader_drawers(tabs::drawers); }
 
-later! { static LIVING: Session<MultiConfig> = multi_leader_living::multi_leader_living(living::page); }
+later! { static LIVING: Session<MultiConfig> = multi_leader_living::multi_leader_living(live::page); }
 
 /// The lab: a run that ends, or one in which people go on and on.
 #[component]
@@ -49,7 +49,7 @@ fn Staged(Visit { session }: &Visit<MultiConfig>) -> Html {
     let chosen = scene.still("beside", |scene| sizes(&scene.session));
     scene.view(Page {
         class: "simulated leaders",
-        names: [words::STAGE, words::SIZES],
+        names: [strings::STAGE, strings::SIZES],
         stage: picture,
         controls: html! { <>{ chosen }{ promises }</> },
         below: drawers.of(&scene),

@@ -3,8 +3,8 @@
 use faultline_model::delivery::DeliveryRun;
 
 use super::settings::OnceConfig;
-use super::words;
-use crate::ui::challenges::Condition;
+use super::strings;
+use crate::lab_kit::challenges::Condition;
 
 /// Marks one condition; none that this lab does not know.
 pub fn condition(name: &str, value: &str, config: &OnceConfig, runs: &[DeliveryRun]) -> Option<Condition> {
@@ -12,14 +12,14 @@ pub fn condition(name: &str, value: &str, config: &OnceConfig, runs: &[DeliveryR
     let n = value.parse::<u8>();
     let paid = || runs.iter().map(|run| run.n_paid);
     let (words, is_met) = match (name, n) {
-        ("always_pays", Ok(n)) => (words::goal_always(n), paid().all(|paid| paid == n)),
-        ("sometimes_pays", Ok(n)) => (words::goal_sometimes(n), paid().any(|paid| paid == n)),
-        ("crashes", Ok(n)) => (words::goal_crashes(n), plan.crashes == n),
+        ("always_pays", Ok(n)) => (strings::goal_always(n), paid().all(|paid| paid == n)),
+        ("sometimes_pays", Ok(n)) => (strings::goal_sometimes(n), paid().any(|paid| paid == n)),
+        ("crashes", Ok(n)) => (strings::goal_crashes(n), plan.crashes == n),
         ("last", _) => {
             let last = plan.units().pop().and_then(|mut steps| steps.pop());
-            (words::goal_last(value), last.map(words::short) == Some(value))
+            (strings::goal_last(value), last.map(strings::short) == Some(value))
         }
-        ("not_together", _) => (words::goal_apart(value), words::tie(plan.tied) != value),
+        ("not_together", _) => (strings::goal_apart(value), strings::tie(plan.tied) != value),
         _ => return None,
     };
     Some(Condition { words, is_met })

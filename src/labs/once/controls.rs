@@ -3,15 +3,15 @@
 use faultline_model::delivery::{DeliveryRun, Plan, Step};
 use yew::prelude::*;
 
-use super::drawing::icon;
-use super::picture::Fate;
 use super::settings::OnceConfig;
-use super::words;
-use crate::browser;
-use crate::kit::fields::{field, marking};
-use crate::kit::session::Session;
-use crate::ui::crash_rows::promises;
-use crate::ui::panel::changing;
+use super::strings;
+use super::svg::icon;
+use super::view_model::Fate;
+use crate::lab_kit::controls::{field, marking};
+use crate::lab_kit::session::Session;
+use crate::platform::browser;
+use crate::ui::widgets::changing;
+use crate::viz::primitives::promises;
 
 type Once = Session<OnceConfig>;
 
@@ -29,7 +29,7 @@ pub fn steps(session: &Once) -> Html {
     html! {
         <>
             <div class={marking(session, "order")}>
-                <div class="step-order" role="group" aria-label={words::ORDER_LABEL}>
+                <div class="step-order" role="group" aria-label={strings::ORDER_LABEL}>
                     { for units.iter().enumerate().map(unit) }
                 </div>
             </div>
@@ -48,14 +48,14 @@ fn card(steps: &[Step]) -> Html {
                 aria-hidden="true">
                 { for steps.iter().enumerate().map(place) }
             </svg>
-            { changing(words::unit(steps)) }
+            { changing(strings::unit(steps)) }
         </span>
     }
 }
 
 /// The button between two cards. It keeps its place, and so the focus.
 fn swap(session: &Once, at: usize, [left, right]: [&Vec<Step>; 2]) -> Html {
-    let label = format!("Swap {} and {}", words::unit(left), words::unit(right));
+    let label = format!("Swap {} and {}", strings::unit(left), strings::unit(right));
     let onclick = {
         let session = session.clone();
         Callback::from(move |_: MouseEvent| {
@@ -83,7 +83,7 @@ fn swapped(plan: &Plan, at: usize) -> [Step; 3] {
 
 /// Both promises in a line that unfolds.
 pub fn kept(plan: &Plan, runs: &[DeliveryRun]) -> Html {
-    promises(words::promises(runs).map(|(name, broken)| (name, broken.first().map(|run| words::line(plan, run)))))
+    promises(strings::promises(runs).map(|(name, broken)| (name, broken.first().map(|run| strings::line(plan, run)))))
 }
 
 #[cfg(test)]

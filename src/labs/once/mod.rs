@@ -4,14 +4,14 @@
 //! carries, and the model's table is the run. `picture` says what is seen of each row, `words` what it comes to, and
 //! `challenge` marks goals: all pure. `drawing`, `controls`, `view` and `below` are Yew.
 
-mod below;
 mod challenge;
 mod controls;
-mod drawing;
-mod picture;
 mod settings;
+mod strings;
+mod svg;
+mod tabs;
 mod view;
-mod words;
+mod view_model;
 
 use faultline_model::delivery::{DeliveryRun, table};
 use faultline_model::prng::{Fnv1a, short_name};
@@ -19,9 +19,9 @@ use yew::{Html, html};
 
 use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::kit::later::later;
-use crate::kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
+use crate::ui::lazy::later;
 use settings::OnceConfig;
 
 const LAB: Lab = content::rows::ONCE;
@@ -50,15 +50,15 @@ later! { pub static PICTURE: PictureQuery = once_picture::once_still(still); }
 /// The picture of a scenario, to look at.
 fn still(shown: &PictureQuery) -> Html {
     let config = OnceConfig::from_query(&shown.query).0;
-    drawing::drawing(&config.plan, &table(&config.plan), shown.room.is_narrow, None)
+    svg::drawing(&config.plan, &table(&config.plan), shown.room.is_narrow, None)
 }
 
 /// What can be hidden: the parts of the page by their class, each with its heading.
 const PARTS: &[Knob] = &[
-    ("beside", words::CONTROLS),
-    ("happened", words::HAPPENED),
-    ("orders", words::ORDERS),
-    ("chances", words::CHANCES),
+    ("beside", strings::CONTROLS),
+    ("happened", strings::HAPPENED),
+    ("orders", strings::ORDERS),
+    ("chances", strings::CHANCES),
     labs::PREDICTIONS,
     labs::CHALLENGES,
     labs::TAKE,
@@ -67,7 +67,7 @@ const PARTS: &[Knob] = &[
 fn report(query: &str) -> Report {
     let (config, notes) = OnceConfig::from_query(query);
     let runs = table(&config.plan);
-    Report { text: words::report(&config, &runs), fingerprint: fingerprint(&runs), notes }
+    Report { text: strings::report(&config, &runs), fingerprint: fingerprint(&runs), notes }
 }
 
 /// A short name of all that happened in all rows.
@@ -77,7 +77,7 @@ fn fingerprint(runs: &[DeliveryRun]) -> String {
         hash.word(u64::from(run.n_paid));
         for event in &run.events {
             hash.word(event.at.0);
-            hash.word(u64::from(event.server) << 8 | words::code(event.what));
+            hash.word(u64::from(event.server) << 8 | strings::code(event.what));
         }
     }
     short_name(hash.mixed())

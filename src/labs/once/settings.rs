@@ -3,10 +3,10 @@
 use faultline_model::delivery::{DeliveryRun, FirstTry, Numbered, Plan, Step};
 use faultline_model::tick::Tick;
 
-use super::words;
-use crate::kit::setting::{Choice, Config, Control, Count, FIELD, Setting, Span, Text, keeps_trace, place, row};
-use crate::link::shortened;
-use crate::values::{Choices, choice_word, parse_choice, parse_span};
+use super::strings;
+use crate::lab_kit::setting::{Choice, Config, Control, Count, FIELD, Setting, Span, Text, keeps_trace, place, row};
+use crate::platform::query::shortened;
+use crate::platform::query_values::{Choices, choice_word, parse_choice, parse_span};
 
 /// The steps, as links say them.
 pub const STEPS: Choices<Step> = &[("pay", Step::Pay), ("note", Step::Note), ("done", Step::Confirm)];
@@ -67,32 +67,32 @@ impl Config for OnceConfig {
     const SETTINGS: &'static [Setting<Self>] = &[
         row(
             "order",
-            words::ORDER_LABEL,
+            strings::ORDER_LABEL,
             &Text { place: place!(plan.order), parse: parse_order, show: show_order, control: Control::Elsewhere },
         ),
-        row("tie", words::TIE_LABEL, &Choice { place: place!(plan.tied), choices: TIES, name: words::tie }),
+        row("tie", strings::TIE_LABEL, &Choice { place: place!(plan.tied), choices: TIES, name: strings::tie }),
         row(
             "number",
-            words::NUMBER_LABEL,
-            &Choice { place: place!(plan.numbered), choices: NUMBERED, name: words::numbered },
+            strings::NUMBER_LABEL,
+            &Choice { place: place!(plan.numbered), choices: NUMBERED, name: strings::numbered },
         ),
         row(
             "error",
-            words::ERROR_LABEL,
-            &Choice { place: place!(plan.first_try), choices: FIRST_TRIES, name: words::first_try },
+            strings::ERROR_LABEL,
+            &Choice { place: place!(plan.first_try), choices: FIRST_TRIES, name: strings::first_try },
         ),
-        row("wait", words::HIDE_LABEL, &Span { place: place!(plan.hidden), min: Tick::SECOND, max: HIDDEN_MAX })
-            .hint(words::HIDE_HINT),
-        row("work", words::WORK_LABEL, &Span { place: place!(plan.work), min: Tick::ZERO, max: Tick::MINUTE }),
+        row("wait", strings::HIDE_LABEL, &Span { place: place!(plan.hidden), min: Tick::SECOND, max: HIDDEN_MAX })
+            .hint(strings::HIDE_HINT),
+        row("work", strings::WORK_LABEL, &Span { place: place!(plan.work), min: Tick::ZERO, max: Tick::MINUTE }),
         row(
             "keep",
-            words::KEEP_LABEL,
+            strings::KEEP_LABEL,
             &Text { place: place!(plan.kept), parse: parse_kept, show: show_kept, control: FIELD },
         )
-        .hint(words::KEEP_HINT),
-        row("tries", words::TRIES_LABEL, &Count { place: place!(plan.tries_max), min: 1, max: |_| 20 }),
-        row("crashes", words::CRASHES_LABEL, &Count { place: place!(plan.crashes), min: 0, max: |_| 20 }),
-        row("loss", words::LOSS_LABEL, &Count { place: place!(loss), min: 0, max: |_| 30 }),
+        .hint(strings::KEEP_HINT),
+        row("tries", strings::TRIES_LABEL, &Count { place: place!(plan.tries_max), min: 1, max: |_| 20 }),
+        row("crashes", strings::CRASHES_LABEL, &Count { place: place!(plan.crashes), min: 0, max: |_| 20 }),
+        row("loss", strings::LOSS_LABEL, &Count { place: place!(loss), min: 0, max: |_| 30 }),
         row("row", "", &Count { place: place!(row), min: 0, max: |_| 3 }),
     ];
 
@@ -132,7 +132,7 @@ fn show_kept(kept: &Option<Tick>) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::session::testing;
+    use crate::lab_kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

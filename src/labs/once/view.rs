@@ -3,19 +3,19 @@
 use faultline_model::delivery::table;
 use yew::prelude::*;
 
-use super::below::{self, HAPPENED_DRAWER, OnceVisit};
 use super::controls::{kept, steps};
-use super::drawing::drawing;
 use super::settings::OnceConfig;
-use super::{fingerprint, words};
-use crate::kit::drawers::CHALLENGES_DRAWER;
-use crate::kit::frame::{Page, use_frame};
-use crate::kit::later::{later, use_later};
-use crate::kit::session::use_session;
-use crate::kit::story::use_story;
-use crate::ui::crash_rows::Rows;
+use super::svg::drawing;
+use super::tabs::{self, HAPPENED_DRAWER, OnceVisit};
+use super::{fingerprint, strings};
+use crate::lab_kit::layout::{Page, use_frame};
+use crate::lab_kit::session::use_session;
+use crate::lab_kit::story::use_story;
+use crate::lab_kit::tabs::CHALLENGES_DRAWER;
+use crate::ui::lazy::{later, use_later};
+use crate::viz::primitives::Rows;
 
-later! { static DRAWERS: OnceVisit = once_below::once_drawers(below::drawers); }
+later! { static DRAWERS: OnceVisit = once_below::once_drawers(tabs::drawers); }
 
 /// The lab.
 #[component]
@@ -46,7 +46,7 @@ pub fn OnceLab() -> Html {
     let controls = html! { <>{ steps(&session) }{ kept(&config.plan, &runs) }</> };
     let page = Page {
         class: "once simulated",
-        names: [words::STAGE, words::CONTROLS],
+        names: [strings::STAGE, strings::CONTROLS],
         story: story.view(&session, None, frame.opening(CHALLENGES_DRAWER)),
         fingerprint: Some(&|| fingerprint(&runs)),
         stage,

@@ -3,30 +3,30 @@
 
 use super::run::{Asked, Measure, PlacementRun};
 use super::settings::{ACCESSES, PlacementConfig, SOURCES};
-use super::words;
-use crate::ui::challenges::Condition;
-use crate::values::choice_word;
+use super::strings;
+use crate::lab_kit::challenges::Condition;
+use crate::platform::query_values::choice_word;
 
 /// Marks one condition; none that this lab does not know.
 pub fn condition(name: &str, value: &str, config: &PlacementConfig, run: &PlacementRun) -> Option<Condition> {
     let outcome = run.outcome(config.shown);
     let number = || value.parse::<u32>().ok();
     let at_most = |measure: Measure| {
-        let (limit, times) = (number()? * 10, words::most(run, outcome, measure).1);
-        Some((words::goal_most(measure, limit, times), times <= limit))
+        let (limit, times) = (number()? * 10, strings::most(run, outcome, measure).1);
+        Some((strings::goal_most(measure, limit, times), times <= limit))
     };
     let asked = |asked: Asked| {
         let (limit, n) = (number()?, run.n_asked(outcome, asked) as u32);
-        Some((words::goal_asked(run, asked, limit, n), n <= limit))
+        Some((strings::goal_asked(run, asked, limit, n), n <= limit))
     };
     let (words, is_met) = match name {
-        "data" => (words::goal_source(value), choice_word(config.source, SOURCES) == value),
-        "access" => (words::goal_access(value), choice_word(config.access, ACCESSES) == value),
-        "percent_min" => (words::goal_percent(value), u32::from(config.percent) >= number()?),
-        "nodes_min" => (words::goal_nodes(value), u32::from(config.n_nodes) >= number()?),
+        "data" => (strings::goal_source(value), choice_word(config.source, SOURCES) == value),
+        "access" => (strings::goal_access(value), choice_word(config.access, ACCESSES) == value),
+        "percent_min" => (strings::goal_percent(value), u32::from(config.percent) >= number()?),
+        "nodes_min" => (strings::goal_nodes(value), u32::from(config.n_nodes) >= number()?),
         "sub_keys_max" => {
             let n = u32::from(config.n_hot) * u32::from(config.salts);
-            (words::goal_sub_keys(value, n), n <= number()?)
+            (strings::goal_sub_keys(value, n), n <= number()?)
         }
         "data_hundredths_max" => at_most(Measure::Data)?,
         "reads_hundredths_max" => at_most(Measure::Reads)?,

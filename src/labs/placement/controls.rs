@@ -3,11 +3,11 @@
 use yew::prelude::*;
 
 use super::settings::{AccessKind, PlacementConfig, Source, ZIPF_MAX, show_zipf};
-use super::words;
-use crate::kit::fields::{field, fields};
-use crate::kit::session::Session;
-use crate::ui::panel::{nothing, panel};
+use super::strings;
+use crate::lab_kit::controls::{field, fields};
+use crate::lab_kit::session::Session;
 use crate::ui::slider::{Slider, slider};
+use crate::ui::widgets::{nothing, panel};
 
 type Placements = Session<PlacementConfig>;
 
@@ -36,8 +36,8 @@ fn spread(session: &Placements) -> Html {
     let PlacementConfig { access, zipf, percent, .. } = session.config;
     let (id, label, max, value, shown) = match access {
         AccessKind::Uniform => return nothing(),
-        AccessKind::Zipf => ("zipf", words::ZIPF, ZIPF_MAX / ZIPF_STEP, zipf / ZIPF_STEP, show_zipf(&zipf)),
-        AccessKind::Celebrity => ("percent", words::CELEBRITY, 100, percent.into(), format!("{percent}\u{a0}%")),
+        AccessKind::Zipf => ("zipf", strings::ZIPF, ZIPF_MAX / ZIPF_STEP, zipf / ZIPF_STEP, show_zipf(&zipf)),
+        AccessKind::Celebrity => ("percent", strings::CELEBRITY, 100, percent.into(), format!("{percent}\u{a0}%")),
     };
     let on_slide = {
         let session = session.clone();
@@ -53,5 +53,5 @@ fn spread(session: &Placements) -> Html {
 
 /// Settings that are needed more rarely.
 pub fn more(session: &Placements) -> Html {
-    panel("more", words::MORE, vec![fields(session, "", &["weights", "seed"])])
+    panel("more", strings::MORE, vec![fields(session, "", &["weights", "seed"])])
 }

@@ -2,10 +2,10 @@
 
 use yew::prelude::*;
 
-use super::picture::{self, ColumnVm, Lanes, Layout, tenths};
 use super::run::{Measure, PlacementRun, StrategyOutcome};
-use super::words;
-use crate::ui::narrow::Room;
+use super::strings;
+use super::view_model::{self, ColumnVm, Lanes, Layout, tenths};
+use crate::ui::viewport::Room;
 use faultline_model::placement::ring::letters;
 
 /// Above this many thousandths of its fair share a node is called hot.
@@ -27,13 +27,13 @@ pub fn heads(run: &PlacementRun, measures: &[Measure], layout: &Layout) -> Html 
 fn head_texts(run: &PlacementRun, measures: &[Measure], layout: &Layout) -> Html {
     let (first, _, step) = layout.bars;
     let column = |(at, measure): (i32, &Measure)| {
-        html! { <text key={at} x={tenths(first + at * step)} y="12">{ words::measure(*measure) }</text> }
+        html! { <text key={at} x={tenths(first + at * step)} y="12">{ strings::measure(*measure) }</text> }
     };
     html! {
         <g class="head">
-            <text x={tenths(layout.map.0)} y="12">{ words::keys_in_order(run) }</text>
+            <text x={tenths(layout.map.0)} y="12">{ strings::keys_in_order(run) }</text>
             { for (0..).zip(measures).map(column) }
-            { for layout.asks.map(|x| html! { <text x={tenths(x)} y="12">{ words::ASKS }</text> }) }
+            { for layout.asks.map(|x| html! { <text x={tenths(x)} y="12">{ strings::ASKS }</text> }) }
         </g>
     }
 }
@@ -42,7 +42,7 @@ fn head_texts(run: &PlacementRun, measures: &[Measure], layout: &Layout) -> Html
 pub fn lanes(run: &PlacementRun, outcome: &StrategyOutcome, measures: &[Measure], layout: &Layout) -> Html {
     let (height, inner) = drawn(run, outcome, measures, layout);
     html! {
-        <svg class="lanes" role="img" aria-label={words::outcome_sentence(run, outcome)}
+        <svg class="lanes" role="img" aria-label={strings::outcome_sentence(run, outcome)}
             viewBox={format!("0 0 {} {}", tenths(layout.width), tenths(height))}>
             { inner }
         </svg>
@@ -66,14 +66,14 @@ pub fn still_picture(run: &PlacementRun, room: Room) -> Html {
         let (height, inner) = drawn(run, outcome, &measures, &layout);
         rows.push(html! {
             <g key={rows.len()} transform={format!("translate(0 {})", tenths(top))}>
-                <text class="title" x="0" y="13">{ words::strategy(outcome.strategy) }</text>
+                <text class="title" x="0" y="13">{ strings::strategy(outcome.strategy) }</text>
                 <g transform={format!("translate(0 {})", tenths(TITLE))}>{ inner }</g>
             </g>
         });
         top += TITLE + height;
     }
     html! {
-        <svg class="lanes" role="img" aria-label={words::STRATEGIES_LABEL}
+        <svg class="lanes" role="img" aria-label={strings::STRATEGIES_LABEL}
             viewBox={format!("0 0 {} {}", tenths(layout.width), tenths(top))}>
             { head_texts(run, &measures, &layout) }
             { for rows }
@@ -85,15 +85,15 @@ pub fn still_picture(run: &PlacementRun, room: Room) -> Html {
 fn drawn(run: &PlacementRun, outcome: &StrategyOutcome, measures: &[Measure], layout: &Layout) -> (i32, Html) {
     let shares: Vec<Vec<u32>> = measures.iter().map(|measure| run.shares(outcome, *measure)).collect();
     let loads: Vec<&[u32]> = shares.iter().map(Vec::as_slice).collect();
-    let lanes = Lanes { cells: &outcome.cells, fair: &run.fair, loads: &loads, scale: picture::scale(run.most) };
-    let vm = picture::lanes(&lanes, layout);
+    let lanes = Lanes { cells: &outcome.cells, fair: &run.fair, loads: &loads, scale: view_model::scale(run.most) };
+    let vm = view_model::lanes(&lanes, layout);
     let name = |(node, y): &(usize, i32)| {
         let (x, name) = (tenths(layout.map.0 - 40), letters(*node as u16));
         html! { <text key={*node} class="node" {x} y={tenths(*y)}>{ name }</text> }
     };
     let columns = vm.columns.iter().enumerate().map(|(at, vm)| {
-        let hottest = picture::busiest(&shares[at], &run.fair);
-        column(at, vm, words::busiest(run, outcome, measures[at]), run.times_fair(shares[at][hottest], hottest) > HOT)
+        let hottest = view_model::busiest(&shares[at], &run.fair);
+        column(at, vm, strings::busiest(run, outcome, measures[at]), run.times_fair(shares[at][hottest], hottest) > HOT)
     });
     let inner = html! {
         <g>
@@ -121,13 +121,13 @@ fn column(at: usize, vm: &ColumnVm, busiest: String, is_hot: bool) -> Html {
 /// How many nodes each kind of request asks.
 fn asks(run: &PlacementRun, outcome: &StrategyOutcome, x: i32) -> Html {
     let line = |(at, (n, request)): (i32, (String, &'static str))| {
-        let y = tenths(picture::HEAD + 90 + at * LINE);
+        let y = tenths(view_model::HEAD + 90 + at * LINE);
         html! {
             <g key={at}>
                 <text class="n-asked" x={tenths(x + 130)} {y}>{ n }</text>
-                <text x={tenths(x + 190)} y={tenths(picture::HEAD + 90 + at * LINE)}>{ request }</text>
+                <text x={tenths(x + 190)} y={tenths(view_model::HEAD + 90 + at * LINE)}>{ request }</text>
             </g>
         }
     };
-    html! { <g class="asks">{ for (0..).zip(words::asks(run, outcome)).map(line) }</g> }
+    html! { <g class="asks">{ for (0..).zip(strings::asks(run, outcome)).map(line) }</g> }
 }

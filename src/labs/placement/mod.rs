@@ -5,27 +5,27 @@
 //! outcome is, both pure; the rest is Yew: the `crowd` at each server, the `lanes` of all `strategies`, the `controls`,
 //! the `panels`, people's `own` keys.
 
-mod below;
 mod challenge;
 mod controls;
-mod crowd;
+mod key_import;
 mod lanes;
-mod own_keys;
+mod load_bars;
 mod panels;
-mod picture;
 mod routing;
 mod run;
+mod server_load;
 mod settings;
-mod shares;
 mod strategies;
+mod strings;
+mod tabs;
 mod view;
-mod words;
+mod view_model;
 
 use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::kit::later::later;
-use crate::kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
+use crate::ui::lazy::later;
 use run::PlacementRun;
 use settings::PlacementConfig;
 use yew::{Html, html};
@@ -57,21 +57,21 @@ fn still(shown: &PictureQuery) -> Html {
     let run = PlacementRun::of(&config);
     // A link that names a strategy is about that one.
     match shown.query.contains("show=") {
-        true => shares::shares(&run, run.outcome(config.shown), shown.room.is_narrow),
+        true => load_bars::shares(&run, run.outcome(config.shown), shown.room.is_narrow),
         false => lanes::still_picture(&run, shown.room),
     }
 }
 
 /// What can be hidden: the parts of the page by their class, each with its heading.
 const PARTS: &[Knob] = &[
-    ("beside", words::SETTINGS),
-    ("details", words::DETAILS),
-    ("touches", words::TOUCH),
-    ("hot-keys", words::HOT),
-    ("own-keys", words::OWN),
-    ("more", words::MORE),
-    ("sizing", words::SIZING),
-    ("routing", words::routing::TITLE),
+    ("beside", strings::SETTINGS),
+    ("details", strings::DETAILS),
+    ("touches", strings::TOUCH),
+    ("hot-keys", strings::HOT),
+    ("own-keys", strings::OWN),
+    ("more", strings::MORE),
+    ("sizing", strings::SIZING),
+    ("routing", strings::routing::TITLE),
     labs::PREDICTIONS,
     labs::CHALLENGES,
     labs::TAKE,
@@ -80,5 +80,5 @@ const PARTS: &[Knob] = &[
 fn report(query: &str) -> Report {
     let (config, notes) = PlacementConfig::from_query(query);
     let run = PlacementRun::of(&config);
-    Report { text: words::report(&config, &run), fingerprint: run.fingerprint(), notes }
+    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), notes }
 }

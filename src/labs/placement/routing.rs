@@ -7,12 +7,12 @@ use faultline_model::placement::routing::{
 use yew::prelude::*;
 
 use super::settings::PlacementConfig;
+use super::strings::routing as words;
 use super::view::PlacementState;
-use super::words::routing as words;
-use crate::kit::fields::fields;
-use crate::ui::chart::{Axis, Chart, Series, chart};
-use crate::ui::panel::{hint, panel, status};
+use crate::lab_kit::controls::fields;
 use crate::ui::table::{head, row, table};
+use crate::ui::widgets::{hint, panel, status};
+use crate::viz::chart::{Axis, Chart, Series, chart};
 
 /// Who has the table, each a row and a line.
 pub const ROUTES: [Route; 3] = [Route::AnyNode, Route::Tier, Route::Client];
@@ -115,7 +115,7 @@ fn wrong(all: &[Routed; 3], is_narrow: bool) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::setting::Config;
+    use crate::lab_kit::setting::Config;
 
     #[test]
     fn a_link_carries_what_differs() {

@@ -15,9 +15,9 @@ use faultline_model::placement::strategy::{Nodes, Strategy};
 use faultline_model::placement::touch::Touched;
 use faultline_model::prng::{Fnv1a, short_name};
 
-use super::own_keys;
-use super::picture::CELLS;
+use super::key_import;
 use super::settings::{PlacementConfig, Sizes};
+use super::view_model::CELLS;
 
 /// What a node carries.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -79,7 +79,7 @@ impl PlacementRun {
         let nodes = config.nodes();
         let equal = |weight: &u16| u64::from(*weight) * nodes.n() as u64 * 1_000 / nodes.weight();
         let fair = nodes.weights().iter().map(|weight| equal(weight) as u32).collect();
-        let end = |picked: Option<&Picked>| picked.map(|picked| own_keys::shown(&picked.key)).unwrap_or_default();
+        let end = |picked: Option<&Picked>| picked.map(|picked| key_import::shown(&picked.key)).unwrap_or_default();
         let ends = (end(placed.drawn.first()), end(placed.drawn.last()));
         let all =
             |loads: &[ShardLoads]| loads.iter().map(|loads| StrategyOutcome::of(&placed, loads, &nodes)).collect();
@@ -185,7 +185,7 @@ pub fn task(config: &PlacementConfig) -> PlacingTask {
 
 /// The work of placing all keys.
 pub fn placing(config: &PlacementConfig) -> Work {
-    Work::new(task(config), own_keys::of(config).map(|own| (own.keys.clone(), own.read.clone())))
+    Work::new(task(config), key_import::of(config).map(|own| (own.keys.clone(), own.read.clone())))
 }
 
 /// A way to choose the number of shards, and what it comes to.

@@ -7,10 +7,12 @@ use faultline_model::placement::routing::{CLIENTS_MAX, MOVES_PER_MIN_MAX, OnWron
 use faultline_model::placement::salt::{Salting, Side};
 use faultline_model::placement::strategy::{Nodes, Strategy};
 
-use super::words;
-use crate::kit::setting::{Choice, Config, Control, Count, FIELD, Seed, Setting, Text, Whole, keeps_trace, place, row};
-use crate::link::shortened;
-use crate::values::{Choices, parse_whole};
+use super::strings;
+use crate::lab_kit::setting::{
+    Choice, Config, Control, Count, FIELD, Seed, Setting, Text, Whole, keeps_trace, place, row,
+};
+use crate::platform::query::shortened;
+use crate::platform::query_values::{Choices, parse_whole};
 
 /// The most keys that are made by rule.
 const N_KEYS_MAX: u32 = 1_000_000;
@@ -205,10 +207,10 @@ impl PlacementConfig {
 impl Config for PlacementConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("data", words::DATA, &Choice { place: place!(source), choices: SOURCES, name: words::source }),
+        row("data", strings::DATA, &Choice { place: place!(source), choices: SOURCES, name: strings::source }),
         row(
             "own",
-            words::OWN,
+            strings::OWN,
             &Text { place: place!(own), parse: parse_own, show: String::clone, control: Control::Elsewhere },
         ),
         row(
@@ -216,18 +218,18 @@ impl Config for PlacementConfig {
             "",
             &Text { place: place!(own_name), parse: parse_own_name, show: String::clone, control: Control::Elsewhere },
         ),
-        row("n", words::N_KEYS, &Whole { place: place!(n_keys), min: 1, max: N_KEYS_MAX, stops: KEYS }),
-        row("access", words::ACCESS, &Choice { place: place!(access), choices: ACCESSES, name: words::access }),
+        row("n", strings::N_KEYS, &Whole { place: place!(n_keys), min: 1, max: N_KEYS_MAX, stops: KEYS }),
+        row("access", strings::ACCESS, &Choice { place: place!(access), choices: ACCESSES, name: strings::access }),
         row(
             "zipf",
-            words::ZIPF,
+            strings::ZIPF,
             &Text { place: place!(zipf), parse: parse_zipf, show: show_zipf, control: Control::Elsewhere },
         ),
-        row("percent", words::CELEBRITY, &Count { place: place!(percent), min: 0, max: |_| 100 }),
-        row("nodes", words::NODES, &Count { place: place!(n_nodes), min: 1, max: |_| N_NODES_MAX }),
+        row("percent", strings::CELEBRITY, &Count { place: place!(percent), min: 0, max: |_| 100 }),
+        row("nodes", strings::NODES, &Count { place: place!(n_nodes), min: 1, max: |_| N_NODES_MAX }),
         row(
             "weights",
-            words::WEIGHTS,
+            strings::WEIGHTS,
             &Text {
                 place: place!(weights),
                 parse: parse_weights,
@@ -235,43 +237,43 @@ impl Config for PlacementConfig {
                 control: FIELD,
             },
         )
-        .hint(words::WEIGHTS_HINT),
-        row("shards", words::SHARDS, &Whole { place: place!(n_shards), min: 1, max: N_SHARDS_MAX, stops: SHARDS }),
-        row("hot", words::N_HOT, &Count { place: place!(n_hot), min: 0, max: |_| N_HOT_MAX }),
+        .hint(strings::WEIGHTS_HINT),
+        row("shards", strings::SHARDS, &Whole { place: place!(n_shards), min: 1, max: N_SHARDS_MAX, stops: SHARDS }),
+        row("hot", strings::N_HOT, &Count { place: place!(n_hot), min: 0, max: |_| N_HOT_MAX }),
         row(
             "m",
-            words::SALTS,
+            strings::SALTS,
             &Text { place: place!(salts), parse: parse_salts, show: u16::to_string, control: SALTS },
         ),
-        row("salt", words::SIDE, &Choice { place: place!(side), choices: SIDES, name: words::side }),
-        row("show", words::STRATEGY, &Choice { place: place!(shown), choices: STRATEGIES, name: words::strategy }),
-        row("gb", words::GB, &Whole { place: place!(sizes.gb), min: 1, max: GB_MAX, stops: &[] }),
-        row("mbs", words::MB_S, &Whole { place: place!(sizes.mb_s), min: 1, max: MB_S_MAX, stops: &[] }),
+        row("salt", strings::SIDE, &Choice { place: place!(side), choices: SIDES, name: strings::side }),
+        row("show", strings::STRATEGY, &Choice { place: place!(shown), choices: STRATEGIES, name: strings::strategy }),
+        row("gb", strings::GB, &Whole { place: place!(sizes.gb), min: 1, max: GB_MAX, stops: &[] }),
+        row("mbs", strings::MB_S, &Whole { place: place!(sizes.mb_s), min: 1, max: MB_S_MAX, stops: &[] }),
         row(
             "overhead",
-            words::OVERHEAD,
+            strings::OVERHEAD,
             &Whole { place: place!(sizes.overhead_mb), min: 0, max: OVERHEAD_MB_MAX, stops: &[] },
         ),
-        row("seed", words::SEED, &Seed { place: place!(seed) }),
+        row("seed", strings::SEED, &Seed { place: place!(seed) }),
         row(
             "rr",
-            words::routing::REFRESH,
+            strings::routing::REFRESH,
             &Whole { place: place!(routing.refresh_s), min: 0, max: REFRESH_S_MAX as u32, stops: REFRESHES_S },
         ),
         row(
             "rm",
-            words::routing::MOVES,
+            strings::routing::MOVES,
             &Whole { place: place!(routing.moves_per_min), min: 0, max: MOVES_PER_MIN_MAX as u32, stops: MOVES },
         ),
         row(
             "rc",
-            words::routing::CLIENTS,
+            strings::routing::CLIENTS,
             &Whole { place: place!(routing.n_clients), min: 1, max: CLIENTS_MAX as u32, stops: CLIENTS },
         ),
         row(
             "rw",
-            words::routing::WRONG,
-            &Choice { place: place!(routing.on_wrong_node), choices: WRONG, name: words::routing::on_wrong },
+            strings::routing::WRONG,
+            &Choice { place: place!(routing.on_wrong_node), choices: WRONG, name: strings::routing::on_wrong },
         ),
     ];
 
@@ -337,8 +339,8 @@ fn parse_own_name(text: &str) -> Result<String, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::session::testing;
-    use crate::link;
+    use crate::lab_kit::session::testing;
+    use crate::platform::query;
     use expect_test::expect;
     use proptest::prelude::*;
 
@@ -373,10 +375,10 @@ mod tests {
 
     #[test]
     fn own_keys_travel_in_the_link_up_to_a_length() {
-        let query = link::write(&[("data", "own".to_owned()), ("own", "key,reads\nann,3\n".to_owned())]);
+        let query = query::write(&[("data", "own".to_owned()), ("own", "key,reads\nann,3\n".to_owned())]);
         let (config, notes) = PlacementConfig::from_query(&query);
         assert_eq!((config.own.as_str(), config.to_query(), notes), ("key,reads\nann,3\n", query, vec![]));
-        let long = link::write(&[("own", "x".repeat(OWN_BYTES_MAX + 1))]);
+        let long = query::write(&[("own", "x".repeat(OWN_BYTES_MAX + 1))]);
         let (config, notes) = PlacementConfig::from_query(&long);
         assert_eq!((config.own.as_str(), notes.len()), ("", 1));
     }

@@ -2,14 +2,14 @@
 
 use yew::prelude::*;
 
-use super::below::PlacementVisit;
 use super::lanes;
-use super::picture::Layout;
 use super::run::{Measure, StrategyOutcome};
+use super::strings;
+use super::tabs::PlacementVisit;
 use super::view::PlacementState;
-use super::words;
-use crate::kit::frame::Frame;
-use crate::ui::panel::{changing, hint};
+use super::view_model::Layout;
+use crate::lab_kit::layout::Frame;
+use crate::ui::widgets::{changing, hint};
 
 /// The strategies. A phone has room for one measure, a frame in another page for all three.
 pub fn strategies(of: &PlacementVisit) -> Html {
@@ -23,16 +23,16 @@ pub fn strategies(of: &PlacementVisit) -> Html {
     let measures = if is_phone { vec![*measure] } else { Measure::ALL.to_vec() };
     let row = |outcome: &StrategyOutcome| strategy(shown, outcome, &measures, &layout);
     html! {
-        <section aria-label={words::STRATEGIES_LABEL}>
+        <section aria-label={strings::STRATEGIES_LABEL}>
             { measure_choice(of) }
             { lanes::heads(run, &measures, &layout) }
             <ul class="strategies">{ for run.outcomes.iter().map(row) }</ul>
             <p class="hottest">
-                <strong>{ words::strategy(shown.config().shown) }</strong>{ ": " }
-                { changing(words::hottest(run, &run.outcomes[shown.config().shown as usize])) }
+                <strong>{ strings::strategy(shown.config().shown) }</strong>{ ": " }
+                { changing(strings::hottest(run, &run.outcomes[shown.config().shown as usize])) }
             </p>
             <p class="ends" aria-hidden="true"><span>{ &run.ends.0 }</span><span>{ &run.ends.1 }</span></p>
-            { hint(words::STAGE_HINT) }
+            { hint(strings::STAGE_HINT) }
         </section>
     }
 }
@@ -43,12 +43,12 @@ fn measure_choice(PlacementVisit { measure: (now, setter), .. }: &PlacementVisit
         let setter = setter.clone();
         let onclick = Callback::from(move |_| setter.set(Some(which)));
         html! {
-            <button key={words::measure(which)} type="button" {onclick} aria-pressed={(which == *now).to_string()}>
-                { words::measure(which) }
+            <button key={strings::measure(which)} type="button" {onclick} aria-pressed={(which == *now).to_string()}>
+                { strings::measure(which) }
             </button>
         }
     };
-    html! { <div class="measures" role="group" aria-label={words::MEASURES}>{ for Measure::ALL.map(one) }</div> }
+    html! { <div class="measures" role="group" aria-label={strings::MEASURES}>{ for Measure::ALL.map(one) }</div> }
 }
 
 fn strategy(shown: &PlacementState, outcome: &StrategyOutcome, measures: &[Measure], layout: &Layout) -> Html {
@@ -57,10 +57,10 @@ fn strategy(shown: &PlacementState, outcome: &StrategyOutcome, measures: &[Measu
     let session = shown.session.clone();
     let onclick = Callback::from(move |_| session.note(move |config| config.shown = strategy));
     html! {
-        <li key={words::strategy(strategy)} class={classes!("strategy", is_chosen.then_some("chosen"))}>
+        <li key={strings::strategy(strategy)} class={classes!("strategy", is_chosen.then_some("chosen"))}>
             <p class="name">
-                <button type="button" {onclick} aria-pressed={is_chosen.to_string()}>{ words::strategy(strategy) }</button>
-                <span class="gist">{ words::gist(strategy) }</span>
+                <button type="button" {onclick} aria-pressed={is_chosen.to_string()}>{ strings::strategy(strategy) }</button>
+                <span class="gist">{ strings::gist(strategy) }</span>
             </p>
             { lanes::lanes(&shown.run, outcome, measures, layout) }
         </li>

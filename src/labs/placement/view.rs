@@ -5,24 +5,24 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::below::{self, PlacementVisit};
 use super::controls::settings;
-use super::crowd::crowd;
-use super::own_keys::{is_missing, missing};
+use super::key_import::{is_missing, missing};
 use super::run::{self, Measure, Placed, PlacementRun, StrategyOutcome};
+use super::server_load::crowd;
 use super::settings::PlacementConfig;
-use super::words;
-use crate::kit::drawers::CHALLENGES_DRAWER;
-use crate::kit::fields::session_tools;
-use crate::kit::frame::{Page, use_frame};
-use crate::kit::later::{later, use_later};
-use crate::kit::session::{Session, use_session};
-use crate::kit::story::use_story;
-use crate::ui::panel::{nothing, once_running};
-use crate::work::{self, use_work};
+use super::strings;
+use super::tabs::{self, PlacementVisit};
+use crate::lab_kit::controls::session_tools;
+use crate::lab_kit::layout::{Page, use_frame};
+use crate::lab_kit::session::{Session, use_session};
+use crate::lab_kit::story::use_story;
+use crate::lab_kit::tabs::CHALLENGES_DRAWER;
+use crate::platform::jobs::{self, use_work};
+use crate::ui::lazy::{later, use_later};
+use crate::ui::widgets::{nothing, once_running};
 
-const WORK: work::Words =
-    work::Words { doing: words::WORKING, stopped: words::STOPPED, stop: words::STOP, go_on: words::GO_ON };
+const WORK: jobs::Words =
+    jobs::Words { doing: strings::WORKING, stopped: strings::STOPPED, stop: strings::STOP, go_on: strings::GO_ON };
 
 /// What the parts of the page share.
 #[derive(Clone)]
@@ -43,7 +43,7 @@ impl PlacementState {
     }
 }
 
-later! { static DRAWERS: PlacementVisit = placement_below::placement_drawers(below::drawers); }
+later! { static DRAWERS: PlacementVisit = placement_below::placement_drawers(tabs::drawers); }
 
 /// The lab.
 #[component]
@@ -66,16 +66,16 @@ pub fn PlacementLab() -> Html {
     let below = |shown: PlacementState| {
         drawers.of(&PlacementVisit { shown, measure, frame: frame.clone(), offer: work.offer.clone() })
     };
-    let stage = html! { <>{ picture.unwrap_or_else(nothing) }{ work::bar(&work.progress, &WORK) }</> };
+    let stage = html! { <>{ picture.unwrap_or_else(nothing) }{ jobs::bar(&work.progress, &WORK) }</> };
     let controls = html! {
         <>
             { once_running(|| settings(&session)) }
-            <div class="tools">{ session_tools(&session, words::RESET) }</div>
+            <div class="tools">{ session_tools(&session, strings::RESET) }</div>
         </>
     };
     let page = Page {
         class: "placement",
-        names: [words::STAGE, words::SETTINGS],
+        names: [strings::STAGE, strings::SETTINGS],
         story: story.view(&session, None, on_end),
         fingerprint: Some(&|| shown.as_ref().map(|shown| shown.run.fingerprint()).unwrap_or_default()),
         is_behind: !work.is_settled || is_missing(&session.config),

@@ -5,8 +5,8 @@ use faultline_model::tick::Tick;
 
 use super::run::QueuesRun;
 use super::settings::QueuesConfig;
-use super::words;
-use crate::ui::challenges::Condition;
+use super::strings;
+use crate::lab_kit::challenges::Condition;
 
 /// Marks one condition; none that this lab does not know.
 pub fn condition(name: &str, value: &str, config: &QueuesConfig, run: &QueuesRun) -> Option<Condition> {
@@ -14,16 +14,16 @@ pub fn condition(name: &str, value: &str, config: &QueuesConfig, run: &QueuesRun
     let limit = Tick(u64::from(number) * Tick::MILLISECOND.0);
     let is_within = |time: Tick| run.settles() && time <= limit;
     let (words, is_met) = match name {
-        "busy_min" => (words::goal_busy(number), run.paced().busy_permille() >= u64::from(number) * 10),
-        "servers_max" => (words::goal_servers(number), config.n <= number),
-        "service_min" => (words::goal_service(limit), config.service >= limit),
-        "slowness_min" => (words::goal_slowness(number), config.slowness >= number),
-        "slowest_max" => (words::goal_slowest(limit, run.p99()), is_within(run.p99())),
+        "busy_min" => (strings::goal_busy(number), run.paced().busy_permille() >= u64::from(number) * 10),
+        "servers_max" => (strings::goal_servers(number), config.n <= number),
+        "service_min" => (strings::goal_service(limit), config.service >= limit),
+        "slowness_min" => (strings::goal_slowness(number), config.slowness >= number),
+        "slowest_max" => (strings::goal_slowest(limit, run.p99()), is_within(run.p99())),
         "page_max" => {
             let page = run.outcome.times.quantile(median_of_slowest_ppm(config.calls.into()));
-            (words::goal_page(limit, page), is_within(page))
+            (strings::goal_page(limit, page), is_within(page))
         }
-        "calls_min" => (words::goal_calls(number), config.calls >= number),
+        "calls_min" => (strings::goal_calls(number), config.calls >= number),
         _ => return None,
     };
     Some(Condition { words, is_met })

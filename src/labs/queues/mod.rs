@@ -4,19 +4,19 @@
 //! curve over all loads. `words` say what the outcome is, and `challenge` marks goals. The rest is Yew: the `view` with
 //! the picture that plays, and what stands `below` with its `panels`.
 
-mod below;
 mod challenge;
 mod panels;
 mod run;
 mod settings;
+mod strings;
+mod tabs;
 mod view;
-mod words;
 
 use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::kit::later::later;
-use crate::kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
+use crate::ui::lazy::later;
 use run::QueuesRun;
 use settings::QueuesConfig;
 use yew::{Html, html};
@@ -49,13 +49,13 @@ fn still(shown: &PictureQuery) -> Html {
 
 /// What can be hidden: the parts of the page by their class, each with its heading.
 const PARTS: &[Knob] = &[
-    ("beside", words::BESIDE),
-    ("by-load", words::CURVE),
-    ("times", words::TIMES),
-    ("presence", words::PRESENCE),
-    ("ways", words::WAYS),
-    ("machines", words::MACHINES),
-    ("more", words::SETTINGS),
+    ("beside", strings::BESIDE),
+    ("by-load", strings::CURVE),
+    ("times", strings::TIMES),
+    ("presence", strings::PRESENCE),
+    ("ways", strings::WAYS),
+    ("machines", strings::MACHINES),
+    ("more", strings::SETTINGS),
     labs::PREDICTIONS,
     labs::CHALLENGES,
     labs::TAKE,
@@ -64,5 +64,5 @@ const PARTS: &[Knob] = &[
 fn report(query: &str) -> Report {
     let (config, notes) = QueuesConfig::from_query(query);
     let run = QueuesRun::of(&config);
-    Report { text: words::report(&config, &run), fingerprint: run.outcome.fingerprint_text(), notes }
+    Report { text: strings::report(&config, &run), fingerprint: run.outcome.fingerprint_text(), notes }
 }

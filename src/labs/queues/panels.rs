@@ -9,12 +9,12 @@ use yew::prelude::*;
 
 use super::run::{Curve, QueuesRun};
 use super::settings::QueuesConfig;
-use super::words;
-use crate::kit::fields::fields;
-use crate::kit::session::Session;
-use crate::ui::chart::{Axis, Chart, Series, chart};
-use crate::ui::panel::{hint, once_running, panel, paragraph, status};
+use super::strings;
+use crate::lab_kit::controls::fields;
+use crate::lab_kit::session::Session;
 use crate::ui::table::{head, row, table};
+use crate::ui::widgets::{hint, once_running, panel, paragraph, status};
+use crate::viz::chart::{Axis, Chart, Series, chart};
 
 /// In how many places a curve is worked out.
 const N_POINTS: u32 = 60;
@@ -39,24 +39,24 @@ pub fn by_load(run: &QueuesRun, curve: Option<&Curve>, is_narrow: bool) -> Html 
     let formula: Vec<(f64, f64)> = (1..100).filter_map(exact).collect();
     let points = curve.map(|curve| curve.points.as_slice()).unwrap_or_default();
     let simulated = Series {
-        name: words::SIMULATED.to_owned(),
+        name: strings::SIMULATED.to_owned(),
         points: points.iter().map(|(busy, mean)| (f64::from(*busy), mean.value / MS)).collect(),
         band: points.iter().map(|(_, mean)| ((mean.value - mean.half) / MS, (mean.value + mean.half) / MS)).collect(),
     };
     let own = if run.settles() { run.mean.value / MS * 1.15 } else { 0.0 };
     let most = (run.setup.service.0 as f64 / MS * SERVICES_SHOWN).max(own);
     let busy = run.paced().busy_permille() as f64 / 10.0;
-    let formula = (!formula.is_empty()).then(|| series(words::FORMULA, formula));
+    let formula = (!formula.is_empty()).then(|| series(strings::FORMULA, formula));
     let drawn = Chart {
-        description: words::curve_said(run),
-        x: axis(words::CURVE_X, 100.0, 0),
-        y: axis(words::CURVE_Y, most, 1),
+        description: strings::curve_said(run),
+        x: axis(strings::CURVE_X, 100.0, 0),
+        y: axis(strings::CURVE_Y, most, 1),
         series: formula.into_iter().chain([simulated]).collect(),
         markers: Vec::new(),
         here: (busy <= 100.0).then_some(busy),
         is_narrow,
     };
-    html! { <section class="by-load" aria-label={words::CURVE}>{ chart(&drawn) }</section> }
+    html! { <section class="by-load" aria-label={strings::CURVE}>{ chart(&drawn) }</section> }
 }
 
 /// How long how many take.
@@ -64,7 +64,7 @@ pub fn times(config: &QueuesConfig, run: &QueuesRun, is_narrow: bool) -> Html {
     let (times, closed) = (&run.outcome.times, run.closed.as_ref().ok());
     let line = |(ppm, name): (u32, &'static str)| {
         let exact = closed.and_then(|closed| closed.quantile(ppm));
-        row(name, vec![words::within(times.quantile(ppm)), exact.map_or_else(words::no_formula, words::within)])
+        row(name, vec![strings::within(times.quantile(ppm)), exact.map_or_else(strings::no_formula, strings::within)])
     };
     let last = times.quantile(999_000).0.max(1);
     let at = |nth: u32| Tick(last * u64::from(nth) / u64::from(N_POINTS));
@@ -73,20 +73,20 @@ pub fn times(config: &QueuesConfig, run: &QueuesRun, is_narrow: bool) -> Html {
     let exact: Option<Vec<(f64, f64)>> =
         (0..=N_POINTS).map(at).map(|time| Some(point(time, closed?.slower(time)?))).collect();
     let drawn = Chart {
-        description: words::outcome(run).join(" "),
-        x: axis(words::TIMES_X, last as f64 / MS, 0),
-        y: axis(words::TIMES_Y, 100.0, 2),
+        description: strings::outcome(run).join(" "),
+        x: axis(strings::TIMES_X, last as f64 / MS, 0),
+        y: axis(strings::TIMES_Y, 100.0, 2),
         series: exact
-            .map(|points| series(words::FORMULA, points))
+            .map(|points| series(strings::FORMULA, points))
             .into_iter()
-            .chain([series(words::SIMULATED_PLAIN, simulated)])
+            .chain([series(strings::SIMULATED_PLAIN, simulated)])
             .collect(),
         markers: Vec::new(),
         here: Some(config.promise.0 as f64 / MS).filter(|promise| *promise <= last as f64 / MS),
         is_narrow,
     };
-    let table = table(words::TIMES, &head(&words::TIMES_COLUMNS), words::PERCENTILES.map(line).to_vec());
-    panel("times", words::TIMES, vec![table, chart(&drawn), paragraph(words::page_said(config, run))])
+    let table = table(strings::TIMES, &head(&strings::TIMES_COLUMNS), strings::PERCENTILES.map(line).to_vec());
+    panel("times", strings::TIMES, vec![table, chart(&drawn), paragraph(strings::page_said(config, run))])
 }
 
 /// How many requests were there over the whole run.
@@ -95,27 +95,32 @@ pub fn presence(run: &QueuesRun, is_narrow: bool) -> Html {
     let points: Vec<(f64, f64)> = run.outcome.moments.iter().map(|(at, n)| (seconds(*at), f64::from(*n))).collect();
     let most = points.iter().map(|(_, n)| *n).fold(1.0, f64::max);
     let drawn = Chart {
-        description: words::settles_sentence(run),
-        x: axis(words::PRESENCE_X, points.last().map_or(1.0, |(at, _)| *at).max(0.001), 1),
-        y: axis(words::PRESENCE_Y, most, 0),
-        series: vec![series(words::PRESENCE_Y, points)],
+        description: strings::settles_sentence(run),
+        x: axis(strings::PRESENCE_X, points.last().map_or(1.0, |(at, _)| *at).max(0.001), 1),
+        y: axis(strings::PRESENCE_Y, most, 0),
+        series: vec![series(strings::PRESENCE_Y, points)],
         markers: Vec::new(),
         here: None,
         is_narrow,
     };
     panel(
         "presence",
-        words::PRESENCE,
-        vec![status(words::settles_sentence(run)), chart(&drawn), hint(words::PRESENCE_HINT)],
+        strings::PRESENCE,
+        vec![status(strings::settles_sentence(run)), chart(&drawn), hint(strings::PRESENCE_HINT)],
     )
 }
 
 /// The same load on the same power, arranged in three ways.
 pub fn ways(run: &QueuesRun) -> Html {
     let n = run.setup.n_queues * run.setup.n_servers;
-    let line = |(name, mean): (String, Option<f64>)| row(name, vec![mean.map_or_else(words::no_formula, words::time)]);
-    let rows = words::ways_names(n).into_iter().zip(super::run::ways(&run.paced())).map(line).collect();
-    panel("ways", words::WAYS, vec![table(words::WAYS, &head(&words::WAYS_COLUMNS), rows), hint(words::WAYS_HINT)])
+    let line =
+        |(name, mean): (String, Option<f64>)| row(name, vec![mean.map_or_else(strings::no_formula, strings::time)]);
+    let rows = strings::ways_names(n).into_iter().zip(super::run::ways(&run.paced())).map(line).collect();
+    panel(
+        "ways",
+        strings::WAYS,
+        vec![table(strings::WAYS, &head(&strings::WAYS_COLUMNS), rows), hint(strings::WAYS_HINT)],
+    )
 }
 
 /// What more machines do that must agree with each other.
@@ -127,22 +132,22 @@ pub fn machines(session: &Session<QueuesConfig>, is_narrow: bool) -> Html {
     let (with, without) = (work(config.talk), work(Decimal::ZERO));
     let most = without.iter().map(|(_, work)| *work).fold(1.0, f64::max);
     let drawn = Chart {
-        description: words::machines_said(config),
-        x: Axis { from: 1.0, ..axis(words::MACHINES_X, f64::from(SERVERS_MAX), 0) },
-        y: axis(words::MACHINES_Y, most, 2),
-        series: vec![series(words::WITH_TALK, with), series(words::WITHOUT_TALK, without)],
+        description: strings::machines_said(config),
+        x: Axis { from: 1.0, ..axis(strings::MACHINES_X, f64::from(SERVERS_MAX), 0) },
+        y: axis(strings::MACHINES_Y, most, 2),
+        series: vec![series(strings::WITH_TALK, with), series(strings::WITHOUT_TALK, without)],
         markers: Vec::new(),
         here: Some(f64::from(config.n)),
         is_narrow,
     };
     panel(
         "machines",
-        words::MACHINES,
+        strings::MACHINES,
         vec![
-            status(words::machines_said(config)),
+            status(strings::machines_said(config)),
             chart(&drawn),
             once_running(|| fields(session, "inline", &["serial", "talk"])),
-            hint(words::MACHINES_HINT),
+            hint(strings::MACHINES_HINT),
         ],
     )
 }

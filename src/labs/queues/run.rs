@@ -9,7 +9,7 @@ use faultline_model::queueing::{Paced, QueueOutcome, Rule, Setup, Simulation};
 use faultline_model::tick::Tick;
 
 use super::settings::QueuesConfig;
-use crate::kit::newest::Newest;
+use crate::lab_kit::last_result::Newest;
 
 /// What 99 of 100 requests stay below, in millionths.
 pub const P99: u32 = 990_000;

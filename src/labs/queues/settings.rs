@@ -4,11 +4,13 @@ use faultline_model::decimal::Decimal;
 use faultline_model::queueing::{Paced, Rule, SERVERS_MAX, Setup, Work};
 use faultline_model::tick::Tick;
 
-use super::words;
-use crate::kit::numbers::{self, LOADS, Number, Numbers, PerSecond, Piece, TIMEOUTS_MS, WORKS_MS, of_ms, to_ms};
-use crate::kit::setting::{Choice, Config, Percent, Place, Seed, Setting, Span, Whole, keeps_trace, place, row};
-use crate::link::Fields;
-use crate::values::{Choices, ours};
+use super::strings;
+use crate::lab_kit::service_inputs::{
+    self, LOADS, Number, Numbers, PerSecond, Piece, TIMEOUTS_MS, WORKS_MS, of_ms, to_ms,
+};
+use crate::lab_kit::setting::{Choice, Config, Percent, Place, Seed, Setting, Span, Whole, keeps_trace, place, row};
+use crate::platform::query::Fields;
+use crate::platform::query_values::{Choices, ours};
 
 /// How requests queue for several servers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -149,8 +151,8 @@ const NUMBERS: Numbers<QueuesConfig> = Numbers {
         Piece::Says(" ms."),
     ],
     is_on: |of| of.per_s.is_some(),
-    begin: |of| (PER_S.set)(of, Some(numbers::load_of(of.busy, of.n.into(), of.service))),
-    result: |of| numbers::busy(of.per_s.unwrap_or_default(), of.n.into(), of.service),
+    begin: |of| (PER_S.set)(of, Some(service_inputs::load_of(of.busy, of.n.into(), of.service))),
+    result: |of| service_inputs::busy(of.per_s.unwrap_or_default(), of.n.into(), of.service),
     instead_of: &["busy", "n"],
     with: &[],
 };
@@ -158,38 +160,38 @@ const NUMBERS: Numbers<QueuesConfig> = Numbers {
 impl Config for QueuesConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("busy", words::BUSY, &Whole { place: BUSY_PLACE, min: 5, max: 120, stops: BUSY }),
-        row("load", words::LOAD, &PerSecond { place: PER_S }),
-        row("n", words::SERVERS, &Whole { place: place!(n), min: 1, max: SERVERS_MAX as u32, stops: SERVERS }),
-        row("line", words::LINE, &Choice { place: place!(line), choices: LINES, name: words::line }),
-        row("work", words::WORK, &Choice { place: place!(work), choices: WORKS, name: words::work }),
+        row("busy", strings::BUSY, &Whole { place: BUSY_PLACE, min: 5, max: 120, stops: BUSY }),
+        row("load", strings::LOAD, &PerSecond { place: PER_S }),
+        row("n", strings::SERVERS, &Whole { place: place!(n), min: 1, max: SERVERS_MAX as u32, stops: SERVERS }),
+        row("line", strings::LINE, &Choice { place: place!(line), choices: LINES, name: strings::line }),
+        row("work", strings::WORK, &Choice { place: place!(work), choices: WORKS, name: strings::work }),
         row(
             "s",
-            words::SERVICE,
+            strings::SERVICE,
             &Span { place: place!(service), min: Tick::MILLISECOND, max: Tick(10 * Tick::SECOND.0) },
         ),
-        row("slow", words::SLOWNESS, &Whole { place: place!(slowness), min: 1, max: 10, stops: SLOWNESS }),
+        row("slow", strings::SLOWNESS, &Whole { place: place!(slowness), min: 1, max: 10, stops: SLOWNESS }),
         row(
             "promise",
-            words::PROMISE,
+            strings::PROMISE,
             &Span { place: place!(promise), min: Tick::MILLISECOND, max: Tick(10 * Tick::MINUTE.0) },
         ),
-        row("calls", words::CALLS, &Whole { place: place!(calls), min: 1, max: 1_000, stops: CALLS }),
-        row("serial", words::SERIAL, &Percent { place: place!(serial) }),
-        row("talk", words::TALK, &Percent { place: place!(talk) }),
+        row("calls", strings::CALLS, &Whole { place: place!(calls), min: 1, max: 1_000, stops: CALLS }),
+        row("serial", strings::SERIAL, &Percent { place: place!(serial) }),
+        row("talk", strings::TALK, &Percent { place: place!(talk) }),
         row(
             "requests",
-            words::REQUESTS,
+            strings::REQUESTS,
             &Whole { place: place!(n_requests), min: 10_000, max: 1_000_000, stops: REQUESTS },
         ),
-        row("seed", words::SEED, &Seed { place: place!(seed) }),
+        row("seed", strings::SEED, &Seed { place: place!(seed) }),
         row("at", "", &Span { place: place!(at), min: Tick::ZERO, max: AT_MAX }),
     ];
 
     const NUMBERS: Option<&'static Numbers<Self>> = Some(&NUMBERS);
 
     fn rename(fields: &mut Fields) {
-        numbers::rename(fields, &[("servers", "n"), ("work", "s"), ("timeout", "promise")]);
+        service_inputs::rename(fields, &[("servers", "n"), ("work", "s"), ("timeout", "promise")]);
     }
 
     keeps_trace!(trace);
@@ -198,7 +200,7 @@ impl Config for QueuesConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::session::testing;
+    use crate::lab_kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

@@ -6,34 +6,34 @@ use faultline_model::queueing::Setup;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::below::{self, QueuesVisit};
 use super::panels::by_load;
 use super::run::{QueuesRun, Sampling, Working};
 use super::settings::QueuesConfig;
-use super::words;
-use crate::browser::IS_LIVE;
-use crate::kit::later::later;
-use crate::kit::queue_stage::{QueuePicture, use_stage};
-use crate::ui::face::Mood;
-use crate::ui::queue::{Queue, queue};
-use crate::work::{self, use_work};
+use super::strings;
+use super::tabs::{self, QueuesVisit};
+use crate::lab_kit::queue_page::{QueuePicture, use_stage};
+use crate::platform::browser::IS_LIVE;
+use crate::platform::jobs::{self, use_work};
+use crate::ui::lazy::later;
+use crate::viz::avatar::Mood;
+use crate::viz::queue::{Queue, queue};
 
-const WORK: work::Words =
-    work::Words { doing: words::DOING, stopped: words::STOPPED, stop: words::STOP, go_on: words::GO_ON };
+const WORK: jobs::Words =
+    jobs::Words { doing: strings::DOING, stopped: strings::STOPPED, stop: strings::STOP, go_on: strings::GO_ON };
 
-later! { static PROMISES: QueuesVisit = queues_below::queues_promises(below::promises); }
-later! { static DRAWERS: QueuesVisit = queues_below::queues_drawers(below::drawers); }
+later! { static PROMISES: QueuesVisit = queues_below::queues_promises(tabs::promises); }
+later! { static DRAWERS: QueuesVisit = queues_below::queues_drawers(tabs::drawers); }
 
 /// The lab.
 #[component]
 pub fn QueuesLab() -> Html {
-    let stage = use_stage([words::STAGE, words::BESIDE], &PROMISES, &DRAWERS);
+    let stage = use_stage([strings::STAGE, strings::BESIDE], &PROMISES, &DRAWERS);
     let QueuesConfig { at, promise, .. } = stage.session.config;
     let (paced, is_narrow) = (stage.session.config.paced(), stage.frame.room.is_narrow);
     let work = use_work(paced, || Some(Working::new(paced)));
     let setup = paced.setup;
     let curve = use_work(Setup { busy_percent: 0, ..setup }, || IS_LIVE.then(|| Sampling::new(setup)));
-    let bar = work::bar(&work.progress, &WORK);
+    let bar = jobs::bar(&work.progress, &WORK);
     let Some(run) = work.output.clone() else { return stage.waiting(bar) };
     let draw = {
         let run = run.clone();
@@ -46,7 +46,7 @@ pub fn QueuesLab() -> Html {
         look: format!("{promise} {is_narrow}"),
         at,
         draw,
-        outcome: words::outcome(&run),
+        outcome: strings::outcome(&run),
         fingerprint: &|| run.outcome.fingerprint_text(),
         is_settled: work.is_settled,
         bar,
@@ -64,8 +64,8 @@ pub fn drawn(run: &QueuesRun, at: Tick, promise: Tick, is_narrow: bool) -> Html 
         at,
         promise,
         mood: if is_good { Mood::Good } else { Mood::Bad },
-        says: words::ana(run),
-        description: words::outcome(run).join(" "),
+        says: strings::ana(run),
+        description: strings::outcome(run).join(" "),
         is_narrow,
     })
 }

@@ -6,10 +6,10 @@ use faultline_model::maths::wars::Evaluated;
 
 use super::run::Exact;
 use super::settings::QuorumConfig;
-use super::words;
-use crate::experiment::Experiment;
-use crate::experiment::breaker::goal;
-use crate::ui::challenges::Condition;
+use super::strings;
+use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::sim::Experiment;
+use crate::lab_kit::sim::counterexample::goal;
 
 /// What a condition is held against.
 pub struct State<'a> {
@@ -25,26 +25,26 @@ pub fn condition(name: &str, value: &str, state: &State) -> Option<Condition> {
     let State { config, exact, experiment, sampled } = *state;
     let count = || value.parse::<u8>().ok();
     let (words, is_met) = match name {
-        "n_max" => (words::goal_n(value), config.n <= count()?),
-        "reads_survive" => (words::goal_reads_survive(value), exact.crashes.0 >= count()?),
-        "writes_survive" => (words::goal_writes_survive(value), exact.crashes.1 >= count()?),
+        "n_max" => (strings::goal_n(value), config.n <= count()?),
+        "reads_survive" => (strings::goal_reads_survive(value), exact.crashes.0 >= count()?),
+        "writes_survive" => (strings::goal_writes_survive(value), exact.crashes.1 >= count()?),
         "read_p99_ms_max" => {
             let ms = sampled.map(|sampled| sampled.read_ms(990).value_ms);
-            (words::goal_read_ms(value, ms), ms.is_some_and(|ms| words::said_ms(ms) <= number(value)))
+            (strings::goal_read_ms(value, ms), ms.is_some_and(|ms| strings::said_ms(ms) <= number(value)))
         }
         "write_p99_ms_max" => {
             let ms = sampled.map(|sampled| sampled.write_ms(990).value_ms);
-            (words::goal_write_ms(value, ms), ms.is_some_and(|ms| words::said_ms(ms) <= number(value)))
+            (strings::goal_write_ms(value, ms), ms.is_some_and(|ms| strings::said_ms(ms) <= number(value)))
         }
         "current_at_once_min" => {
             let share = sampled.map(|sampled| sampled.consistent_at(0.0).value());
-            let is_met = share.is_some_and(|share| words::said_share(share) >= number(value));
-            (words::goal_current(value, share), is_met)
+            let is_met = share.is_some_and(|share| strings::said_share(share) >= number(value));
+            (strings::goal_current(value, share), is_met)
         }
-        "latency" => (words::goal_latency(value), config.latency.to_string() == value),
-        "no_stale_read" => (words::GOAL_NO_STALE.to_owned(), !experiment.breaks(Property::NoStaleRead)),
-        "no_lost_write" => (words::GOAL_NO_LOST.to_owned(), !experiment.breaks(Property::NoAckedWriteLost)),
-        "linearizable" => (words::GOAL_LINEARIZABLE.to_owned(), !experiment.breaks(Property::Linearizable)),
+        "latency" => (strings::goal_latency(value), config.latency.to_string() == value),
+        "no_stale_read" => (strings::GOAL_NO_STALE.to_owned(), !experiment.breaks(Property::NoStaleRead)),
+        "no_lost_write" => (strings::GOAL_NO_LOST.to_owned(), !experiment.breaks(Property::NoAckedWriteLost)),
+        "linearizable" => (strings::GOAL_LINEARIZABLE.to_owned(), !experiment.breaks(Property::Linearizable)),
         _ => return goal::condition(name, value, config, experiment),
     };
     Some(Condition { words, is_met })

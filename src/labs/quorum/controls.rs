@@ -3,10 +3,10 @@
 use yew::prelude::*;
 
 use super::settings::QuorumConfig;
-use super::words;
-use crate::kit::fields::fields;
-use crate::kit::session::Session;
-use crate::ui::panel::panel;
+use super::strings;
+use crate::lab_kit::controls::fields;
+use crate::lab_kit::session::Session;
+use crate::ui::widgets::panel;
 
 type Quorums = Session<QuorumConfig>;
 
@@ -18,10 +18,10 @@ pub fn sizes(session: &Quorums) -> Html {
 /// How replicas that miss something catch up, and how long anybody waits.
 pub fn replication(session: &Quorums) -> Html {
     let keys = ["repair", "conflicts", "hints", "spares", "sync", "timeout"];
-    panel("replication", words::HOW, vec![fields(session, "", &keys)])
+    panel("replication", strings::HOW, vec![fields(session, "", &keys)])
 }
 
 /// The network and its luck.
 pub fn network(session: &Quorums) -> Html {
-    panel("network", words::NETWORK, vec![fields(session, "", &["lat", "loss", "dup", "fifo", "seed"])])
+    panel("network", strings::NETWORK, vec![fields(session, "", &["lat", "loss", "dup", "fifo", "seed"])])
 }

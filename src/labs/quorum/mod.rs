@@ -4,25 +4,25 @@
 //! operations, which `sampling` draws little by little. `words` says what comes of it, `challenge` what goals ask; the
 //! rest is Yew.
 
-mod below;
 mod challenge;
 mod controls;
-mod curve;
-mod figures;
-mod living;
+mod live;
+mod metrics;
 mod overlap;
 mod run;
 mod sampling;
 mod settings;
+mod staleness_curve;
+mod strings;
+mod tabs;
 mod view;
-mod words;
 
 use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::experiment::words as labels;
-use crate::kit::later::later;
-use crate::kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, Knob};
+use crate::ui::lazy::later;
 use settings::QuorumConfig;
 use yew::{Html, html};
 
@@ -54,36 +54,36 @@ later! { pub static PICTURE: PictureQuery = quorum_picture::quorum_still(still);
 
 /// The picture of a scenario, to look at.
 fn still(shown: &PictureQuery) -> Html {
-    crate::living::still::<QuorumConfig>(shown)
+    crate::lab_kit::live::still::<QuorumConfig>(shown)
         .unwrap_or_else(|| view::picture(&QuorumConfig::from_query(&shown.query).0, shown.room.picture()))
 }
 
 /// What can be hidden: the parts of the page by their class, each with its heading.
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
-    ("beside", words::SIZES),
+    ("beside", strings::SIZES),
     ("deeds-of-lab", labels::DEEDS),
     ("through-time", labels::THROUGH_TIME),
     ("log-panel", labels::LOG),
     ("held", labels::HELD),
     ("steps-panel", labels::STEPS),
-    ("staleness", words::STALENESS),
-    ("latencies", words::LATENCIES),
-    ("availability-of", words::AVAILABILITY),
-    ("replication", words::HOW),
-    ("network", words::NETWORK),
+    ("staleness", strings::STALENESS),
+    ("latencies", strings::LATENCIES),
+    ("availability-of", strings::AVAILABILITY),
+    ("replication", strings::HOW),
+    ("network", strings::NETWORK),
     labs::PREDICTIONS,
     labs::CHALLENGES,
     labs::TAKE,
 ];
 
 fn report(query: &str) -> Report {
-    if let Some(report) = crate::living::report_on::<QuorumConfig>(query) {
+    if let Some(report) = crate::lab_kit::live::report_on::<QuorumConfig>(query) {
         return report;
     }
     let (config, notes) = QuorumConfig::from_query(query);
     let experiment = run::experiment(&config);
     run::draw(&config, u32::MAX);
-    let text = words::report(&config, &run::Exact::of(&config), &experiment, run::sampled(&config).as_ref());
+    let text = strings::report(&config, &run::Exact::of(&config), &experiment, run::sampled(&config).as_ref());
     Report { text, fingerprint: experiment.recording.fingerprint(), notes }
 }

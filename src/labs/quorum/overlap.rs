@@ -5,8 +5,8 @@ use yew::prelude::*;
 
 use super::run::Exact;
 use super::settings::QuorumConfig;
-use super::words;
-use crate::ui::words::called;
+use super::strings;
+use crate::viz::strings::called;
 
 /// The distance of two replicas, and where the first one stands.
 const STEP: i32 = 46;
@@ -18,7 +18,7 @@ pub fn overlap(config: &QuorumConfig, exact: &Exact) -> Html {
     let QuorumConfig { n, r, w, .. } = *config;
     let x = |replica: u8| FIRST + STEP * i32::from(replica);
     let width = x(n - 1) + FIRST;
-    let label = words::overlap_label(config, exact);
+    let label = strings::overlap_label(config, exact);
     let replica = |i: u8| {
         let (is_written, is_read) = (i < w, i >= n - r);
         let class = match (is_written, is_read) {

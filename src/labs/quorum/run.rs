@@ -13,7 +13,7 @@ use faultline_model::maths::wars::{Evaluated, Samples};
 use faultline_model::protocols::leaderless::{Conflicts, Leaderless};
 
 use super::settings::QuorumConfig;
-use crate::experiment::Experiment;
+use crate::lab_kit::sim::Experiment;
 
 /// The ages k for which the chance of reading within the last k versions is told.
 pub const AGES: [u8; 5] = [1, 2, 3, 5, 10];
@@ -114,7 +114,7 @@ fn samples_of<'a>(samples: &'a mut Option<Samples>, config: &QuorumConfig) -> &'
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::experiment::breaker::testing::{broken, least};
+    use crate::lab_kit::sim::counterexample::testing::{broken, least};
 
     #[test]
     fn what_cards_call_the_least_is_what_the_search_finds() {

@@ -7,13 +7,15 @@ use faultline_model::protocols::leaderless::{Conflicts, Leaderless, Repair};
 use faultline_model::tick::Tick;
 use faultline_model::world::Setup;
 
-use super::words;
-use crate::experiment::live;
-use crate::experiment::script::{self, Script, Scripted};
-use crate::kit::setting::{
+use super::strings;
+use crate::lab_kit::setting::{
     Choice, Config, Control, Count, FIELD, OFF_ON, Percent, Place, Setting, Span, Switch, Text, keeps_trace, place, row,
 };
-use crate::values::{Choices, millionths, n_clients, ours, parse_latency, parse_sync, show_sync, steps_pair};
+use crate::lab_kit::sim::live_params;
+use crate::lab_kit::sim::scenario::{self, Script, Scripted};
+use crate::platform::query_values::{
+    Choices, millionths, n_clients, ours, parse_latency, parse_sync, show_sync, steps_pair,
+};
 
 /// The greatest N.
 pub const N_MAX: u8 = 9;
@@ -31,9 +33,9 @@ const CONFLICTS: Choices<Conflicts> =
     &[("lww", Conflicts::LastWriteWins), ("siblings", Conflicts::Siblings), ("merge", Conflicts::Merge)];
 
 const LATENCIES: Control = Control::Examples {
-    examples: &words::LATENCY_CHOICES,
-    other: words::OTHER_LATENCY,
-    label: words::OWN_LATENCY_LABEL,
+    examples: &strings::LATENCY_CHOICES,
+    other: strings::OTHER_LATENCY,
+    label: strings::OWN_LATENCY_LABEL,
 };
 /// The quorums stay within N.
 const N: Place<QuorumConfig, u8> = Place { get: |of| of.n, set: |of, n| *of = of.with_n(n) };
@@ -191,52 +193,52 @@ impl Scripted for QuorumConfig {
 impl Config for QuorumConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        live::until(),
-        row("n", words::N_LABEL, &Count { place: N, min: 1, max: |_| N_MAX }),
-        row("w", words::W_LABEL, &Count { place: W, min: 1, max: |of| of.n }),
-        row("r", words::R_LABEL, &Count { place: R, min: 1, max: |of| of.n }),
+        live_params::until(),
+        row("n", strings::N_LABEL, &Count { place: N, min: 1, max: |_| N_MAX }),
+        row("w", strings::W_LABEL, &Count { place: W, min: 1, max: |of| of.n }),
+        row("r", strings::R_LABEL, &Count { place: R, min: 1, max: |of| of.n }),
         row(
             "lat",
-            words::LATENCY_LABEL,
+            strings::LATENCY_LABEL,
             &Text { place: place!(latency), parse: parse_latency, show: Latency::to_string, control: LATENCIES },
         )
-        .hint(words::LATENCY_HINT),
+        .hint(strings::LATENCY_HINT),
         row(
             "repair",
-            words::REPAIR_LABEL,
-            &Choice { place: place!(repair), choices: REPAIRS, name: words::repair_name },
+            strings::REPAIR_LABEL,
+            &Choice { place: place!(repair), choices: REPAIRS, name: strings::repair_name },
         ),
         row(
             "conflicts",
-            words::CONFLICTS_LABEL,
-            &Choice { place: place!(conflicts), choices: CONFLICTS, name: words::conflicts_name },
+            strings::CONFLICTS_LABEL,
+            &Choice { place: place!(conflicts), choices: CONFLICTS, name: strings::conflicts_name },
         ),
         row(
             "hints",
-            words::HINTS_LABEL,
-            &Choice { place: place!(has_hints), choices: OFF_ON, name: words::switch_name },
+            strings::HINTS_LABEL,
+            &Choice { place: place!(has_hints), choices: OFF_ON, name: strings::switch_name },
         ),
-        row("spares", words::SPARES_LABEL, &Count { place: place!(spares), min: 0, max: |_| SPARES_MAX }),
+        row("spares", strings::SPARES_LABEL, &Count { place: place!(spares), min: 0, max: |_| SPARES_MAX }),
         row(
             "sync",
-            words::SYNC_LABEL,
+            strings::SYNC_LABEL,
             &Text { place: place!(sync), parse: parse_sync, show: show_sync, control: FIELD },
         )
-        .hint(words::SYNC_HINT),
+        .hint(strings::SYNC_HINT),
         row(
             "timeout",
-            words::TIMEOUT_LABEL,
+            strings::TIMEOUT_LABEL,
             &Span { place: place!(timeout), min: Tick::MILLISECOND, max: TIMEOUT_MAX },
         ),
-        row("loss", words::LOSS_LABEL, &Percent { place: place!(loss) }),
-        row("dup", words::DUPLICATION_LABEL, &Percent { place: place!(duplication) }),
-        row("fifo", words::FIFO_LABEL, &Switch { place: place!(is_fifo), is_inverted: true }),
-        row("node", words::NODE_LABEL, &Percent { place: place!(node) }),
-        row("t", words::AFTER_LABEL, &Span { place: place!(after), min: Tick::ZERO, max: AFTER_MAX }),
-        script::seed(),
-        script::steps(),
-        script::at(),
-        live::changes(),
+        row("loss", strings::LOSS_LABEL, &Percent { place: place!(loss) }),
+        row("dup", strings::DUPLICATION_LABEL, &Percent { place: place!(duplication) }),
+        row("fifo", strings::FIFO_LABEL, &Switch { place: place!(is_fifo), is_inverted: true }),
+        row("node", strings::NODE_LABEL, &Percent { place: place!(node) }),
+        row("t", strings::AFTER_LABEL, &Span { place: place!(after), min: Tick::ZERO, max: AFTER_MAX }),
+        scenario::seed(),
+        scenario::steps(),
+        scenario::at(),
+        live_params::changes(),
     ];
 
     keeps_trace!(script.trace);
@@ -245,7 +247,7 @@ impl Config for QuorumConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::session::testing;
+    use crate::lab_kit::session::testing;
     use expect_test::expect;
     use faultline_model::checks::Property;
     use proptest::prelude::*;
@@ -288,7 +290,7 @@ mod tests {
         for latency in ["2ms..8ms", "5ms", "exp 5ms", "lnkd-ssd", "lnkd-disk"] {
             for (r, w) in (1..=3).flat_map(|r| (1..=3).map(move |w| (r, w))) {
                 let query = format!("r={r}&w={w}&lat={latency}&{}", last.scenario);
-                let config = QuorumConfig::from_query(&crate::link::from_readable(&query)).0;
+                let config = QuorumConfig::from_query(&crate::platform::query::from_readable(&query)).0;
                 let is_stale = super::super::run::experiment(&config).breaks(Property::NoStaleRead);
                 assert_eq!(is_stale, r + w <= 3, "{query}");
             }

@@ -3,30 +3,30 @@
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::below;
 use super::controls::sizes;
 use super::run::{self, Exact};
 use super::settings::QuorumConfig;
-use super::words;
-use crate::experiment::held_at;
-use crate::experiment::kinds::LEADERLESS;
-use crate::experiment::scene::{Scene, System, Visit, use_run, use_scene};
-use crate::experiment::script::Scripted;
-use crate::experiment::stage::held_lines;
-use crate::kit::frame::Page;
-use crate::kit::later::{later, use_later};
-use crate::kit::session::Session;
-use crate::living;
-use crate::ui::cluster::{Cluster, still_cluster};
-use crate::ui::cluster_layout::Size;
-use crate::ui::film::Film;
-use crate::ui::panel::hint;
+use super::strings;
+use super::tabs;
+use crate::lab_kit::layout::Page;
+use crate::lab_kit::live;
+use crate::lab_kit::session::Session;
+use crate::lab_kit::sim::held_at;
+use crate::lab_kit::sim::message_styles::LEADERLESS;
+use crate::lab_kit::sim::panels::held_lines;
+use crate::lab_kit::sim::replay::{Scene, System, Visit, use_run, use_scene};
+use crate::lab_kit::sim::scenario::Scripted;
+use crate::ui::lazy::{later, use_later};
+use crate::ui::widgets::hint;
+use crate::viz::cluster::layout::Size;
+use crate::viz::cluster::{Cluster, still_cluster};
+use crate::viz::playback::trace_index::Film;
 
-later! { static DEEDS: Scene<QuorumConfig> = quorum_below::quorum_deeds(below::deeds); }
-later! { static PROMISES: Scene<QuorumConfig> = quorum_below::quorum_promises(below::promises); }
-later! { static DRAWERS: Scene<QuorumConfig> = quorum_below::quorum_drawers(below::drawers); }
+later! { static DEEDS: Scene<QuorumConfig> = quorum_below::quorum_deeds(tabs::deeds); }
+later! { static PROMISES: Scene<QuorumConfig> = quorum_below::quorum_promises(tabs::promises); }
+later! { static DRAWERS: Scene<QuorumConfig> = quorum_below::quorum_drawers(tabs::drawers); }
 
-later! { static LIVING: Session<QuorumConfig> = quorum_living::quorum_living(living::page); }
+later! { static LIVING: Session<QuorumConfig> = quorum_living::quorum_living(live::page); }
 
 /// The lab: a run that ends, or one in which people go on and on.
 #[component]
@@ -49,7 +49,7 @@ fn Staged(Visit { session }: &Visit<QuorumConfig>) -> Html {
     let chosen = scene.still("beside", chosen);
     scene.view(Page {
         class: "simulated quorum",
-        names: [words::STAGE, words::SIZES],
+        names: [strings::STAGE, strings::SIZES],
         stage: picture,
         controls: html! { <>{ chosen }{ promises }</> },
         below: drawers.of(&scene),
@@ -62,7 +62,7 @@ fn chosen(scene: &Scene<QuorumConfig>) -> Html {
     html! {
         <>
             { sizes(&scene.session) }
-            { hint(words::overlap_label(scene.config(), &Exact::of(scene.config()))) }
+            { hint(strings::overlap_label(scene.config(), &Exact::of(scene.config()))) }
         </>
     }
 }
@@ -71,7 +71,7 @@ fn chosen(scene: &Scene<QuorumConfig>) -> Html {
 fn cards(config: &QuorumConfig, at: Tick) -> Vec<Vec<String>> {
     let mut held = held_lines(&held_at(&config.protocol(), &config.setup(), at));
     for spare in held.iter_mut().skip(config.n.into()) {
-        spare.insert(0, words::SPARE.to_owned());
+        spare.insert(0, strings::SPARE.to_owned());
     }
     held
 }

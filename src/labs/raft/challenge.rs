@@ -4,10 +4,10 @@ use faultline_model::protocols::raft::{Rule, Rules};
 
 use super::run::Elections;
 use super::settings::RaftConfig;
-use super::words;
-use crate::experiment::{Experiment, words as labels};
-use crate::kit::setting::Config;
-use crate::ui::challenges::Condition;
+use super::strings;
+use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::setting::Config;
+use crate::lab_kit::sim::{Experiment, strings as labels};
 
 /// Marks one condition; none that this lab does not know.
 pub fn condition(name: &str, value: &str, config: &RaftConfig, experiment: &Experiment) -> Option<Condition> {
@@ -25,12 +25,12 @@ pub fn condition(name: &str, value: &str, config: &RaftConfig, experiment: &Expe
     let Elections { n_won, without_leader, n_lost } = Elections::of(config, experiment);
     let operations = experiment.recording.operations();
     let (label, now) = match subject {
-        "lost" => (words::GOAL_LOST, n_lost as u64),
-        "elections" => (words::GOAL_ELECTIONS, n_won as u64),
-        "without_leader_ms" => (words::GOAL_WITHOUT, without_leader.0.div_ceil(1_000)),
+        "lost" => (strings::GOAL_LOST, n_lost as u64),
+        "elections" => (strings::GOAL_ELECTIONS, n_won as u64),
+        "without_leader_ms" => (strings::GOAL_WITHOUT, without_leader.0.div_ceil(1_000)),
         "writes" => {
             let is_done = operations.iter().filter(|it| it.action.is_write() && it.outcome.is_done());
-            (words::GOAL_WRITES, is_done.count() as u64)
+            (strings::GOAL_WRITES, is_done.count() as u64)
         }
         _ => return None,
     };
@@ -44,5 +44,5 @@ pub fn condition(name: &str, value: &str, config: &RaftConfig, experiment: &Expe
 fn missing(key: &str, config: &RaftConfig) -> Option<Condition> {
     // The rules are the first rows, in their order.
     let (row, rule) = RaftConfig::SETTINGS.iter().zip(Rule::ALL).find(|(row, _)| row.key == key)?;
-    Some(Condition { words: words::goal_missing(row.label), is_met: config.rules == Rules::without(rule) })
+    Some(Condition { words: strings::goal_missing(row.label), is_met: config.rules == Rules::without(rule) })
 }

@@ -4,23 +4,23 @@
 //! time, and `picture` draws it: servers with their logs, and people with what they were told. `trials` are the
 //! thousand runs below it. `words` says what comes of it, `challenge` what goals ask; the rest is Yew.
 
-mod below;
 mod challenge;
-mod drawing;
-mod living;
-mod moment;
+mod live;
 mod run;
 mod settings;
+mod snapshot;
+mod strings;
+mod svg;
+mod tabs;
 mod trials;
 mod view;
-mod words;
 
 use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::experiment::words as labels;
-use crate::kit::later::later;
-use crate::kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, Knob};
+use crate::ui::lazy::later;
 use settings::RaftConfig;
 use yew::{Html, html};
 
@@ -49,18 +49,18 @@ later! { pub static PICTURE: PictureQuery = raft_picture::raft_still(still); }
 
 /// The picture of a scenario, to look at.
 fn still(shown: &PictureQuery) -> Html {
-    crate::living::still::<RaftConfig>(shown)
+    crate::lab_kit::live::still::<RaftConfig>(shown)
         .unwrap_or_else(|| view::still(&RaftConfig::from_query(&shown.query).0, shown.room))
 }
 
 /// What can be hidden: the parts of the page by their class, each with its heading.
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
-    ("beside", words::RULES),
+    ("beside", strings::RULES),
     ("deeds-of-lab", labels::DEEDS),
-    ("trials", words::TRIALS),
-    ("elections", words::ELECTIONS),
-    ("network", words::NETWORK),
+    ("trials", strings::TRIALS),
+    ("elections", strings::ELECTIONS),
+    ("network", strings::NETWORK),
     ("through-time", labels::THROUGH_TIME),
     ("log-panel", labels::LOG),
     ("held", labels::HELD),
@@ -71,10 +71,10 @@ const PARTS: &[Knob] = &[
 ];
 
 fn report(query: &str) -> Report {
-    if let Some(report) = crate::living::report_on::<RaftConfig>(query) {
+    if let Some(report) = crate::lab_kit::live::report_on::<RaftConfig>(query) {
         return report;
     }
     let (config, notes) = RaftConfig::from_query(query);
     let experiment = run::experiment(&config);
-    Report { text: words::report(&config, &experiment), fingerprint: experiment.recording.fingerprint(), notes }
+    Report { text: strings::report(&config, &experiment), fingerprint: experiment.recording.fingerprint(), notes }
 }

@@ -7,7 +7,7 @@ use faultline_model::reign::{reigns, without_able_leader};
 use faultline_model::tick::Tick;
 
 use super::settings::RaftConfig;
-use crate::experiment::Experiment;
+use crate::lab_kit::sim::Experiment;
 
 /// What elections did in a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -61,8 +61,8 @@ impl Elections {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::experiment::breaker::testing::broken;
-    use crate::kit::setting::Config;
+    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::sim::counterexample::testing::broken;
 
     #[test]
     fn what_is_found_breaks_the_promise_in_the_lab() {

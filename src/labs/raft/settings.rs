@@ -7,13 +7,13 @@ use faultline_model::protocols::raft::{Raft, Rule, Rules, trials};
 use faultline_model::tick::Tick;
 use faultline_model::world::{Routing, Setup};
 
-use super::words;
-use crate::experiment::live;
-use crate::experiment::script::{self, Script, Scripted};
-use crate::kit::setting::{
+use super::strings;
+use crate::lab_kit::setting::{
     Choice, Config, Count, FIELD, Percent, Place, Setting, Span, Switch, Text, keeps_trace, place, row,
 };
-use crate::values::{Choices, millionths, n_clients, parse_latency, steps_pair};
+use crate::lab_kit::sim::live_params;
+use crate::lab_kit::sim::scenario::{self, Script, Scripted};
+use crate::platform::query_values::{Choices, millionths, n_clients, parse_latency, steps_pair};
 
 /// The most servers.
 const SERVERS_MAX: u8 = 7;
@@ -145,35 +145,35 @@ macro_rules! rule {
 impl Config for RaftConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        live::until(),
-        rule!("newest", words::NEWEST, NewestLog),
-        rule!("first", words::FIRST, CommitFirst),
-        rule!("log", words::LOG, KeepLog),
-        rule!("vote", words::VOTE, KeepVote),
-        rule!("match", words::MATCH, Matching),
-        rule!("majority", words::MAJORITY, Majority),
-        rule!("own", words::OWN, OwnTerm),
-        row("servers", words::SERVERS, &Count { place: place!(servers), min: 3, max: |_| SERVERS_MAX }),
-        row("prevote", words::PRE_VOTE, &Switch { place: place!(has_pre_vote), is_inverted: false }),
+        live_params::until(),
+        rule!("newest", strings::NEWEST, NewestLog),
+        rule!("first", strings::FIRST, CommitFirst),
+        rule!("log", strings::LOG, KeepLog),
+        rule!("vote", strings::VOTE, KeepVote),
+        rule!("match", strings::MATCH, Matching),
+        rule!("majority", strings::MAJORITY, Majority),
+        rule!("own", strings::OWN, OwnTerm),
+        row("servers", strings::SERVERS, &Count { place: place!(servers), min: 3, max: |_| SERVERS_MAX }),
+        row("prevote", strings::PRE_VOTE, &Switch { place: place!(has_pre_vote), is_inverted: false }),
         row(
             "never",
-            words::BYSTANDER,
-            &Choice { place: place!(bystander), choices: BYSTANDER, name: words::bystander },
+            strings::BYSTANDER,
+            &Choice { place: place!(bystander), choices: BYSTANDER, name: strings::bystander },
         ),
-        row("beat", words::HEARTBEAT, &Span { place: place!(heartbeat), min: TIMES.0, max: TIMES.1 }),
-        row("wait", words::WAIT, &Span { place: place!(wait), min: Tick(10_000), max: TIMES.1 }),
-        row("spread", words::SPREAD, &Span { place: place!(spread), min: Tick::ZERO, max: TIMES.1 }),
+        row("beat", strings::HEARTBEAT, &Span { place: place!(heartbeat), min: TIMES.0, max: TIMES.1 }),
+        row("wait", strings::WAIT, &Span { place: place!(wait), min: Tick(10_000), max: TIMES.1 }),
+        row("spread", strings::SPREAD, &Span { place: place!(spread), min: Tick::ZERO, max: TIMES.1 }),
         row(
             "lat",
-            words::LATENCY,
+            strings::LATENCY,
             &Text { place: place!(latency), parse: parse_latency, show: Latency::to_string, control: FIELD },
         )
-        .hint(words::LATENCY_HINT),
-        row("loss", words::LOSS, &Percent { place: place!(loss) }),
-        script::seed(),
-        script::steps(),
-        script::at(),
-        live::changes(),
+        .hint(strings::LATENCY_HINT),
+        row("loss", strings::LOSS, &Percent { place: place!(loss) }),
+        scenario::seed(),
+        scenario::steps(),
+        scenario::at(),
+        live_params::changes(),
     ];
 
     keeps_trace!(script.trace);
@@ -182,7 +182,7 @@ impl Config for RaftConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::session::testing;
+    use crate::lab_kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

@@ -9,11 +9,11 @@ use faultline_model::protocols::raft::trials::{N_RUNS, Trials, steps};
 use yew::prelude::*;
 
 use super::settings::RaftConfig;
-use super::words;
-use crate::experiment::script::Scripted;
-use crate::kit::session::Session;
-use crate::ui::panel::{button, changing, hint};
-use crate::work::{self, use_work};
+use super::strings;
+use crate::lab_kit::session::Session;
+use crate::lab_kit::sim::scenario::Scripted;
+use crate::platform::jobs::{self, use_work};
+use crate::ui::widgets::{button, changing, hint};
 
 /// The marks in a row, and the way from one to the next.
 const COLUMNS: u32 = 100;
@@ -40,8 +40,8 @@ pub fn Runs(RunsProps { session }: &RunsProps) -> Html {
     work.offer.shared(move |n_workers| RaftRuns::shared(protocol, &setup, n_workers), |lost| lost.concat());
     let lost = work.output.clone().unwrap_or_default();
     let verdict = match &work.output {
-        Some(lost) if work.is_settled => words::lost_runs(Share { hits: lost.len() as u32, trials: N_RUNS }),
-        _ => words::TRYING.to_owned(),
+        Some(lost) if work.is_settled => strings::lost_runs(Share { hits: lost.len() as u32, trials: N_RUNS }),
+        _ => strings::TRYING.to_owned(),
     };
     let next = next(&lost, config);
     let onclick = {
@@ -56,14 +56,14 @@ pub fn Runs(RunsProps { session }: &RunsProps) -> Html {
         })
     };
     html! {
-        <section class="trials" aria-label={words::TRIALS}>
+        <section class="trials" aria-label={strings::TRIALS}>
             <p class={classes!("trials-said", (!lost.is_empty()).then_some("lost"))}>
                 <strong role="status">{ changing(verdict) }</strong>
-                if next.is_some() { { button(words::OPEN_LOST, onclick) } }
+                if next.is_some() { { button(strings::OPEN_LOST, onclick) } }
             </p>
             { marks(&lost) }
-            { hint(words::EACH_RUN) }
-            { work::bar(&work.progress, &words::WORK) }
+            { hint(strings::EACH_RUN) }
+            { jobs::bar(&work.progress, &strings::WORK) }
         </section>
     }
 }

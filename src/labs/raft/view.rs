@@ -2,36 +2,36 @@
 
 use yew::prelude::*;
 
-use super::below;
-use super::drawing::{layout, picture};
-use super::moment::Moment;
 use super::settings::RaftConfig;
-use super::{run, words};
-use crate::experiment::held_at;
-use crate::experiment::kinds::RAFT;
-use crate::experiment::scene::{Scene, System, Visit, use_run, use_scene};
-use crate::experiment::script::Scripted;
-use crate::kit::fields::fields;
-use crate::kit::frame::Page;
-use crate::kit::later::{later, use_later};
-use crate::kit::session::Session;
-use crate::living;
-use crate::ui::cluster::{Cluster, animated};
-use crate::ui::desk::Desk;
-use crate::ui::narrow::Room;
-use crate::ui::timeline::caption;
+use super::snapshot::Moment;
+use super::svg::{layout, picture};
+use super::tabs;
+use super::{run, strings};
+use crate::lab_kit::controls::fields;
+use crate::lab_kit::layout::Page;
+use crate::lab_kit::live;
+use crate::lab_kit::session::Session;
+use crate::lab_kit::sim::held_at;
+use crate::lab_kit::sim::message_styles::RAFT;
+use crate::lab_kit::sim::replay::{Scene, System, Visit, use_run, use_scene};
+use crate::lab_kit::sim::scenario::Scripted;
+use crate::ui::lazy::{later, use_later};
+use crate::ui::viewport::Room;
+use crate::viz::cluster::controls::Desk;
+use crate::viz::cluster::{Cluster, animated};
+use crate::viz::playback::controls::caption;
 
 type RaftScene = Scene<RaftConfig>;
 
-later! { static DEEDS: RaftScene = raft_below::raft_deeds(below::deeds); }
-later! { static PROMISES: RaftScene = raft_below::raft_promises(below::promises); }
-later! { static TRIALS: RaftScene = raft_below::raft_trials(below::trials); }
-later! { static DRAWERS: RaftScene = raft_below::raft_drawers(below::drawers); }
+later! { static DEEDS: RaftScene = raft_below::raft_deeds(tabs::deeds); }
+later! { static PROMISES: RaftScene = raft_below::raft_promises(tabs::promises); }
+later! { static TRIALS: RaftScene = raft_below::raft_trials(tabs::trials); }
+later! { static DRAWERS: RaftScene = raft_below::raft_drawers(tabs::drawers); }
 
 /// The rules beside the picture. The last one only matters in a case that takes four terms.
 const RULES: &[&str] = &["newest", "first", "log", "vote", "match", "majority"];
 
-later! { static LIVING: Session<RaftConfig> = raft_living::raft_living(living::page); }
+later! { static LIVING: Session<RaftConfig> = raft_living::raft_living(live::page); }
 
 /// The lab: a run that ends, or one in which people go on and on.
 #[component]
@@ -52,7 +52,7 @@ fn Staged(Visit { session }: &Visit<RaftConfig>) -> Html {
     let chosen = scene.still("beside", |scene| fields(&scene.session, "rules", RULES));
     scene.view(Page {
         class: "simulated raft",
-        names: [words::STAGE, words::RULES],
+        names: [strings::STAGE, strings::RULES],
         stage: stage(&scene, deeds.of(&scene)),
         under: trials.of(&scene),
         controls: html! { <>{ chosen }{ promises.of(&scene) }</> },

@@ -7,12 +7,12 @@ use faultline_model::placement::ring::letters;
 use yew::prelude::*;
 
 use super::settings::{Kind, N_KEYS_MAX, RebalancingConfig};
-use super::words;
-use crate::kit::fields::{field, session_tools};
-use crate::kit::session::Session;
-use crate::ui::panel::{select, tool};
+use super::strings;
+use crate::lab_kit::controls::{field, session_tools};
+use crate::lab_kit::session::Session;
+use crate::platform::query_values::parse_whole;
 use crate::ui::text_field::{Given, Read, TextField, sentence};
-use crate::values::parse_whole;
+use crate::ui::widgets::{select, tool};
 
 type Rebalancing = Session<RebalancingConfig>;
 
@@ -36,7 +36,7 @@ fn own(session: &Rebalancing) -> Html {
         Kind::Fixed => field(session, "shards"),
         Kind::Dynamic => field(session, "split"),
         kind @ (Kind::ModN | Kind::Rendezvous | Kind::Jump) => {
-            html! { <p class="hint">{ words::no_setting(kind) }</p> }
+            html! { <p class="hint">{ strings::no_setting(kind) }</p> }
         }
     }
 }
@@ -67,7 +67,7 @@ fn keys_text(session: &Rebalancing) -> Html {
         })
     };
     let value = session.config.n_keys.to_string();
-    html! { <TextField id="keys-text" label={words::KEYS_TEXT} {value} {read} {on_give} chars_max=12 /> }
+    html! { <TextField id="keys-text" label={strings::KEYS_TEXT} {value} {read} {on_give} chars_max=12 /> }
 }
 
 /// The server that the buttons remove or fail.
@@ -81,7 +81,7 @@ fn node_choice(session: &Rebalancing, left: &[u16]) -> Html {
             }
         })
     };
-    select(words::NODE, options, &session.config.node.to_string(), on_select)
+    select(strings::NODE, options, &session.config.node.to_string(), on_select)
 }
 
 /// What can be done to the cluster: each is appended to the changes.
@@ -104,13 +104,13 @@ pub fn deeds(session: &Rebalancing) -> Html {
         tool(name, is_possible, onclick)
     };
     html! {
-        <div class="deeds" role="group" aria-label={words::DEEDS}>
-            { deed(words::ADD, Change::Add { n: 1, weight: 1 }) }
+        <div class="deeds" role="group" aria-label={strings::DEEDS}>
+            { deed(strings::ADD, Change::Add { n: 1, weight: 1 }) }
             { node_choice(session, &left) }
-            { deed(words::REMOVE, Change::Remove(node)) }
-            { deed(words::FAIL, Change::Fail(node)) }
-            { deed(words::GROW, Change::Grow { factor_tenths: 20 }) }
-            <span class="tools">{ session_tools(session, words::RESET) }</span>
+            { deed(strings::REMOVE, Change::Remove(node)) }
+            { deed(strings::FAIL, Change::Fail(node)) }
+            { deed(strings::GROW, Change::Grow { factor_tenths: 20 }) }
+            <span class="tools">{ session_tools(session, strings::RESET) }</span>
         </div>
     }
 }

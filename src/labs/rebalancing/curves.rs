@@ -5,15 +5,15 @@ use yew::prelude::*;
 
 use super::sampling::Curves;
 use super::settings::RebalancingConfig;
-use super::words;
-use crate::ui::chart::{Axis, Chart, Series, chart};
-use crate::ui::panel::{hint, panel};
+use super::strings;
 use crate::ui::table::{Row, head, row, table};
+use crate::ui::widgets::{hint, panel};
+use crate::viz::chart::{Axis, Chart, Series, chart};
 
 /// The share that moves when one more node joins, by how many there were.
 pub fn moved(curves: Option<&Curves>, is_narrow: bool) -> Html {
     let Some(curves) = curves.filter(|curves| !curves.moved.is_empty()) else {
-        return panel("moved-curve", words::MOVED_CURVE, vec![hint(words::SAMPLING)]);
+        return panel("moved-curve", strings::MOVED_CURVE, vec![hint(strings::SAMPLING)]);
     };
     let sampled = |which: usize, name: &str| Series {
         name: name.to_owned(),
@@ -32,38 +32,38 @@ pub fn moved(curves: Option<&Curves>, is_narrow: bool) -> Html {
     };
     let last = curves.moved.last().map_or(100.0, |(n, _)| f64::from(*n));
     let drawn = Chart {
-        description: words::MOVED_CURVE_SAID.to_owned(),
-        x: Axis { label: words::MOVED_X.to_owned(), from: 1.0, to: last, is_log: true, decimals: 0 },
-        y: Axis { label: words::MOVED_Y.to_owned(), from: 0.0, to: 100.0, is_log: false, decimals: 2 },
+        description: strings::MOVED_CURVE_SAID.to_owned(),
+        x: Axis { label: strings::MOVED_X.to_owned(), from: 1.0, to: last, is_log: true, decimals: 0 },
+        y: Axis { label: strings::MOVED_Y.to_owned(), from: 0.0, to: 100.0, is_log: false, decimals: 2 },
         series: vec![
-            sampled(0, words::MOD_SAMPLED),
-            closed(words::MOD_CLOSED, |n| n / (n + 1.0)),
-            sampled(1, words::RING_SAMPLED),
-            closed(words::RING_CLOSED, |n| 1.0 / (n + 1.0)),
+            sampled(0, strings::MOD_SAMPLED),
+            closed(strings::MOD_CLOSED, |n| n / (n + 1.0)),
+            sampled(1, strings::RING_SAMPLED),
+            closed(strings::RING_CLOSED, |n| 1.0 / (n + 1.0)),
         ],
         markers: Vec::new(),
         here: None,
         is_narrow,
     };
-    panel("moved-curve", words::MOVED_CURVE, vec![chart(&drawn), hint(words::CURVE_HINT)])
+    panel("moved-curve", strings::MOVED_CURVE, vec![chart(&drawn), hint(strings::CURVE_HINT)])
 }
 
 /// How even a ring is, by its virtual nodes.
 pub fn even(config: &RebalancingConfig, curves: Option<&Curves>, is_narrow: bool) -> Html {
     let Some(curves) = curves.filter(|curves| !curves.even.is_empty()) else {
-        return panel("even-curve", words::EVEN_CURVE, vec![hint(words::SAMPLING)]);
+        return panel("even-curve", strings::EVEN_CURVE, vec![hint(strings::SAMPLING)]);
     };
     let n = u32::from(curves.n_nodes);
     let points = |value: &dyn Fn(u16, &faultline_model::maths::placement::Sampled) -> f64| -> Vec<(f64, f64)> {
         curves.even.iter().map(|(v, sampled)| (f64::from(*v), value(*v, sampled))).collect()
     };
     let sampled = Series {
-        name: words::EVEN_SAMPLED.to_owned(),
+        name: strings::EVEN_SAMPLED.to_owned(),
         points: points(&|_, sampled| sampled.cv_before_rms.0),
         band: curves.even.iter().map(|(_, sampled)| (sampled.cv_before_rms.1, sampled.cv_before_rms.2)).collect(),
     };
     let closed = Series {
-        name: words::EVEN_CLOSED.to_owned(),
+        name: strings::EVEN_CLOSED.to_owned(),
         points: points(&|v, sampled| {
             let (tokens, keys) = (ring_cv(n, v.into()), hash_cv(n, sampled.n_keys));
             (tokens * tokens + keys * keys).sqrt()
@@ -72,12 +72,12 @@ pub fn even(config: &RebalancingConfig, curves: Option<&Curves>, is_narrow: bool
     };
     let highest = sampled.band.iter().map(|(_, high)| *high).fold(1.0, f64::max);
     let drawn = Chart {
-        description: words::even_said(
+        description: strings::even_said(
             curves.n_nodes,
             curves.even.first().map_or(0.0, |(_, first)| first.cv_before_rms.0),
         ),
-        x: Axis { label: words::EVEN_X.to_owned(), from: 1.0, to: 256.0, is_log: true, decimals: 0 },
-        y: Axis { label: words::EVEN_Y.to_owned(), from: 0.0, to: highest, is_log: false, decimals: 3 },
+        x: Axis { label: strings::EVEN_X.to_owned(), from: 1.0, to: 256.0, is_log: true, decimals: 0 },
+        y: Axis { label: strings::EVEN_Y.to_owned(), from: 0.0, to: highest, is_log: false, decimals: 3 },
         series: vec![sampled, closed],
         markers: Vec::new(),
         here: Some(f64::from(config.vnodes)),
@@ -86,8 +86,8 @@ pub fn even(config: &RebalancingConfig, curves: Option<&Curves>, is_narrow: bool
     let largest = ring_max_share(n) * f64::from(n);
     panel(
         "even-curve",
-        words::EVEN_CURVE,
-        vec![chart(&drawn), hint(words::even_hint(curves.n_nodes, largest)), hint(words::CURVE_HINT)],
+        strings::EVEN_CURVE,
+        vec![chart(&drawn), hint(strings::even_hint(curves.n_nodes, largest)), hint(strings::CURVE_HINT)],
     )
 }
 
@@ -96,20 +96,20 @@ pub fn tokens(config: &RebalancingConfig, curves: Option<&Curves>) -> Html {
     let rows = curves.map(|curves| curves.tokens.as_slice()).unwrap_or_default().iter().filter_map(|(v, outcome)| {
         let (stage, after) = (outcome.stages.get(config.at)?, outcome.states.get(config.at + 1)?);
         let cells = vec![
-            words::percent(stage.moved_ppm(), 1),
-            words::times(after.evenness.max_permille),
-            words::cv(after.evenness.cv_ppm),
-            words::partners(stage),
+            strings::percent(stage.moved_ppm(), 1),
+            strings::times(after.evenness.max_permille),
+            strings::cv(after.evenness.cv_ppm),
+            strings::partners(stage),
         ];
         Some(row(v.to_string(), cells))
     });
     let rows: Vec<Row> = rows.collect();
     if rows.is_empty() {
-        return panel("tokens", words::TOKENS, vec![hint(words::SAMPLING)]);
+        return panel("tokens", strings::TOKENS, vec![hint(strings::SAMPLING)]);
     }
     panel(
         "tokens",
-        words::TOKENS,
-        vec![table(words::TOKENS, &head(&words::TOKENS_HEAD), rows), hint(words::TOKENS_HINT)],
+        strings::TOKENS,
+        vec![table(strings::TOKENS, &head(&strings::TOKENS_HEAD), rows), hint(strings::TOKENS_HINT)],
     )
 }

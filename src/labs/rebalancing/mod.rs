@@ -6,25 +6,25 @@
 //! and the `panels` below, among them the `curves`, which `sampling` finds, and the panel on `overload`, which has a
 //! run of its own.
 
-mod below;
 mod challenge;
 mod controls;
 mod curves;
+mod key_moves;
 mod overload;
 mod panels;
-mod photos;
-mod picture;
 mod run;
 mod sampling;
 mod settings;
+mod strings;
+mod tabs;
 mod view;
-mod words;
+mod view_model;
 
 use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::kit::later::later;
-use crate::kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
+use crate::ui::lazy::later;
 use run::RebalancingRun;
 use settings::RebalancingConfig;
 use yew::{Html, html};
@@ -59,19 +59,19 @@ fn still(shown: &PictureQuery) -> Html {
 
 /// What can be hidden: the parts of the page by their class, each with its heading.
 const PARTS: &[Knob] = &[
-    ("beside", words::SETTINGS),
-    ("deeds", words::DEEDS),
-    ("changes", words::CHANGES_LIST),
-    ("compared", words::COMPARED),
-    ("asked", words::KEY),
-    ("figures", words::FIGURES),
-    ("loads", words::LOADS),
-    ("more", words::MORE),
-    ("clients", words::CLIENTS_TITLE),
-    ("tokens", words::TOKENS),
-    ("moved-curve", words::MOVED_CURVE),
-    ("even-curve", words::EVEN_CURVE),
-    ("overload", words::overload::TITLE),
+    ("beside", strings::SETTINGS),
+    ("deeds", strings::DEEDS),
+    ("changes", strings::CHANGES_LIST),
+    ("compared", strings::COMPARED),
+    ("asked", strings::KEY),
+    ("figures", strings::FIGURES),
+    ("loads", strings::LOADS),
+    ("more", strings::MORE),
+    ("clients", strings::CLIENTS_TITLE),
+    ("tokens", strings::TOKENS),
+    ("moved-curve", strings::MOVED_CURVE),
+    ("even-curve", strings::EVEN_CURVE),
+    ("overload", strings::overload::TITLE),
     labs::PREDICTIONS,
     labs::CHALLENGES,
     labs::TAKE,
@@ -80,5 +80,5 @@ const PARTS: &[Knob] = &[
 fn report(query: &str) -> Report {
     let (config, notes) = RebalancingConfig::from_query(query);
     let run = RebalancingRun::of(&config);
-    Report { text: words::report(&config, &run), fingerprint: run.fingerprint(), notes }
+    Report { text: strings::report(&config, &run), fingerprint: run.fingerprint(), notes }
 }

@@ -5,31 +5,31 @@ use yew::prelude::*;
 
 use super::run::{self, CLIENTS, RebalancingRun, Side};
 use super::settings::{KINDS, Kind, RebalancingConfig};
-use super::words;
-use crate::ui::number::{fixed, grouped};
-use crate::ui::panel::{hint, panel, status};
+use super::strings;
+use crate::ui::format::{fixed, grouped};
 use crate::ui::table::{Row, head, row, table, text};
+use crate::ui::widgets::{hint, panel, status};
 
 /// All schemes, with their closed forms and what a look-up needs.
 pub fn figures(config: &RebalancingConfig, run: &RebalancingRun) -> Html {
     let side_row = |(_, kind): &(&str, Kind)| {
         let side = run.side(*kind);
         let closed = run::closed(config, side, config.at);
-        let none = || words::NONE.to_owned();
+        let none = || strings::NONE.to_owned();
         let moved =
-            closed.and_then(|closed| closed.moved).map_or_else(none, |share| words::percent(words::ppm(share), 2));
-        let cv = side.stage(config.at).map_or_else(none, |(_, _, after)| words::cv(after.evenness.cv_ppm));
+            closed.and_then(|closed| closed.moved).map_or_else(none, |share| strings::percent(strings::ppm(share), 2));
+        let cv = side.stage(config.at).map_or_else(none, |(_, _, after)| strings::cv(after.evenness.cv_ppm));
         let closed_cv = closed.and_then(|closed| closed.cv_after).map_or_else(none, |cv| fixed(cv, 3));
-        let needs = side.end().map_or_else(none, |state| words::look_up(config, *kind, state));
-        let between = words::between_old(side, config.at);
-        let cells = vec![words::moved_short(side, config.at), moved, between, cv, closed_cv, needs];
-        Row { class: if *kind == config.kind { "here" } else { "" }, ..row(words::scheme(*kind), cells) }
+        let needs = side.end().map_or_else(none, |state| strings::look_up(config, *kind, state));
+        let between = strings::between_old(side, config.at);
+        let cells = vec![strings::moved_short(side, config.at), moved, between, cv, closed_cv, needs];
+        Row { class: if *kind == config.kind { "here" } else { "" }, ..row(strings::scheme(*kind), cells) }
     };
     let rows = KINDS.iter().map(side_row).collect();
     panel(
         "figures whole",
-        words::FIGURES,
-        vec![table(words::FIGURES, &head(&words::FIGURES_HEAD), rows), hint(words::FIGURES_HINT)],
+        strings::FIGURES,
+        vec![table(strings::FIGURES, &head(&strings::FIGURES_HEAD), rows), hint(strings::FIGURES_HINT)],
     )
 }
 
@@ -37,19 +37,19 @@ pub fn figures(config: &RebalancingConfig, run: &RebalancingRun) -> Html {
 pub fn clients(config: &RebalancingConfig, run: &RebalancingRun) -> Html {
     let owners = [Kind::ModN, Kind::Ring].map(|kind| run::clients(config, run.side(kind)));
     let [Some(by_mod), Some(by_ring)] = owners else {
-        return panel("clients", words::CLIENTS_TITLE, vec![hint(words::NOTHING_CHANGES)]);
+        return panel("clients", strings::CLIENTS_TITLE, vec![hint(strings::NOTHING_CHANGES)]);
     };
     let moved = |owners: &[[u16; 2]]| owners.iter().filter(|owners| owners[0] != owners[1]).count();
     let client = |(name, (by_mod, by_ring)): (&&'static str, (&[u16; 2], &[u16; 2]))| {
-        row(*name, vec![words::client(*by_mod), words::client(*by_ring)])
+        row(*name, vec![strings::client(*by_mod), strings::client(*by_ring)])
     };
     let rows = CLIENTS.iter().zip(by_mod.iter().zip(&by_ring)).map(client).collect();
     panel(
         "clients",
-        words::CLIENTS_TITLE,
+        strings::CLIENTS_TITLE,
         vec![
-            status(words::clients([moved(&by_mod), moved(&by_ring)])),
-            table(words::CLIENTS_TITLE, &head(&words::CLIENTS_HEAD), rows),
+            status(strings::clients([moved(&by_mod), moved(&by_ring)])),
+            table(strings::CLIENTS_TITLE, &head(&strings::CLIENTS_HEAD), rows),
         ],
     )
 }
@@ -57,29 +57,29 @@ pub fn clients(config: &RebalancingConfig, run: &RebalancingRun) -> Html {
 /// Every node under the scheme that is drawn, and who sends to whom.
 pub fn loads(side: &Side, at: usize) -> Html {
     let Some((_, stage, _)) = side.stage(at) else {
-        return panel("loads", words::LOADS, vec![hint(words::NOTHING_CHANGES)]);
+        return panel("loads", strings::LOADS, vec![hint(strings::NOTHING_CHANGES)]);
     };
-    let count = |n: Option<u32>| n.map_or_else(|| words::NONE.to_owned(), |n| grouped(n.into()));
-    let load = stage.loads.iter().take(words::LOADS_MAX).map(|load| {
+    let count = |n: Option<u32>| n.map_or_else(|| strings::NONE.to_owned(), |n| grouped(n.into()));
+    let load = stage.loads.iter().take(strings::LOADS_MAX).map(|load| {
         let moved = [load.n_sent, load.n_received].map(|n| grouped(n.into()));
         let cells = [count(load.n_before), count(load.n_after)].into_iter().chain(moved).collect();
         row(letters(load.node.id), cells)
     });
     let flow = stage.flows.iter().map(|flow| {
-        let from = flow.from.map_or_else(|| words::BACKUP.to_owned(), letters);
+        let from = flow.from.map_or_else(|| strings::BACKUP.to_owned(), letters);
         row(from, vec![letters(flow.to), grouped(flow.n_keys.into())])
     });
     panel(
         "loads",
-        words::LOADS,
+        strings::LOADS,
         vec![
-            hint(words::loads_hint(stage)),
-            table(words::LOADS, &head(&words::LOADS_HEAD), load.collect()),
+            hint(strings::loads_hint(stage)),
+            table(strings::LOADS, &head(&strings::LOADS_HEAD), load.collect()),
             html! {
                 <details>
-                    <summary>{ words::FLOWS }</summary>
-                    { hint(words::flows_hint(stage)) }
-                    { table(words::FLOWS, &head(&words::FLOWS_HEAD), flow.collect()) }
+                    <summary>{ strings::FLOWS }</summary>
+                    { hint(strings::flows_hint(stage)) }
+                    { table(strings::FLOWS, &head(&strings::FLOWS_HEAD), flow.collect()) }
                 </details>
             },
         ],
@@ -97,18 +97,19 @@ pub fn compared(config: &RebalancingConfig, run: &RebalancingRun, on_choose: &Ca
         };
         let is_drawn = (kind == config.kind).to_string();
         let name = html! {
-            <button type="button" {onclick} aria-pressed={is_drawn}>{ words::scheme_short(kind) }</button>
+            <button type="button" {onclick} aria-pressed={is_drawn}>{ strings::scheme_short(kind) }</button>
         };
-        let moved = html! { <>{ share(side, at) }{ words::moved_short(side, at) }</> };
-        let cells = vec![moved, text(words::fullest_short(&run.config, side, at)), text(words::time_short(side, at))];
+        let moved = html! { <>{ share(side, at) }{ strings::moved_short(side, at) }</> };
+        let cells =
+            vec![moved, text(strings::fullest_short(&run.config, side, at)), text(strings::time_short(side, at))];
         Row { class: "", name, cells }
     };
-    let columns = head(&[words::SCHEME_COLUMN, words::MOVED, words::FULLEST, words::TIME]);
+    let columns = head(&[strings::SCHEME_COLUMN, strings::MOVED, strings::FULLEST, strings::TIME]);
     html! {
         <div class="compared">
-            { table(words::COMPARED, &columns, KINDS.iter().map(side_row).collect()) }
-            { hint(words::BAR_HINT) }
-            { words::fewer_keys(&run.config, run).map(hint).unwrap_or_default() }
+            { table(strings::COMPARED, &columns, KINDS.iter().map(side_row).collect()) }
+            { hint(strings::BAR_HINT) }
+            { strings::fewer_keys(&run.config, run).map(hint).unwrap_or_default() }
         </div>
     }
 }

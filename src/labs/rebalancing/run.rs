@@ -267,7 +267,7 @@ pub fn clients(config: &RebalancingConfig, side: &Side) -> Option<Vec<[u16; 2]>>
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::setting::Config;
+    use crate::lab_kit::setting::Config;
 
     #[test]
     fn schemes_that_are_worked_out_apart_give_the_same_run() {

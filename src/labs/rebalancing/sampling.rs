@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use super::run::setup;
 use super::settings::{Kind, RebalancingConfig};
-use crate::work::{Work, use_work};
+use crate::platform::jobs::{Work, use_work};
 
 /// The numbers of nodes that a new one joins.
 const JOINED: [u16; 8] = [1, 2, 3, 5, 10, 20, 50, 100];

@@ -6,12 +6,12 @@ use faultline_model::placement::rebalance::{
 };
 use faultline_model::placement::ring::{NODES_MAX, Node, VNODES_MAX, WEIGHT_MAX};
 
-use super::words;
-use crate::kit::setting::{
+use super::strings;
+use crate::lab_kit::setting::{
     Choice, Config, Control, Count, FIELD, Place, Seed, Setting, Text, Value, Whole, keeps_trace, place, row,
 };
-use crate::link::shortened;
-use crate::values::Choices;
+use crate::platform::query::shortened;
+use crate::platform::query_values::Choices;
 
 /// The most nodes before the first change.
 const N_NODES_MAX: u32 = 1_000;
@@ -207,34 +207,43 @@ impl RebalancingConfig {
 impl Config for RebalancingConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("scheme", words::SCHEME, &Choice { place: place!(kind), choices: KINDS, name: words::scheme }),
-        row("n", words::NODES, &Whole { place: N, min: 1, max: N_NODES_MAX, stops: NODES }),
-        row("w", words::WEIGHTS, &Weights).hint(words::WEIGHTS_HINT),
-        row("v", words::VNODES, &Whole { place: place!(vnodes), min: 1, max: VNODES_MAX as u32, stops: VNODES }),
-        row("shards", words::SHARDS, &Whole { place: place!(shards), min: 1, max: SHARDS_MAX, stops: SHARDS }),
-        row("split", words::SPLIT, &Whole { place: place!(split_gb), min: 1, max: SPLIT_GB_MAX, stops: &[] })
-            .hint(words::SPLIT_HINT),
-        row("per", words::PER_NODE, &Whole { place: place!(per_node), min: 1, max: VNODES_MAX as u32, stops: VNODES }),
-        row("keys", words::KEYS, &Whole { place: place!(n_keys), min: 1, max: N_KEYS_MAX, stops: KEYS }),
-        row("gb", words::GB, &Whole { place: place!(gb), min: 1, max: GB_MAX, stops: &[] }),
-        row("mbs", words::MBS, &Whole { place: place!(mbs), min: 1, max: MBS_MAX, stops: &[] }).hint(words::MBS_HINT),
-        row("do", words::CHANGES, &Changes).hint(words::CHANGES_HINT),
-        row("seed", words::SEED, &Seed { place: place!(seed) }),
-        row("at", words::CHANGES_LIST, &Count { place: AT, min: 1, max: |of| of.changes.len().max(1) as u8 }),
-        row("key", words::KEY, &Text { place: place!(key), parse: parse_key, show: String::clone, control: KEY_FIELD }),
+        row("scheme", strings::SCHEME, &Choice { place: place!(kind), choices: KINDS, name: strings::scheme }),
+        row("n", strings::NODES, &Whole { place: N, min: 1, max: N_NODES_MAX, stops: NODES }),
+        row("w", strings::WEIGHTS, &Weights).hint(strings::WEIGHTS_HINT),
+        row("v", strings::VNODES, &Whole { place: place!(vnodes), min: 1, max: VNODES_MAX as u32, stops: VNODES }),
+        row("shards", strings::SHARDS, &Whole { place: place!(shards), min: 1, max: SHARDS_MAX, stops: SHARDS }),
+        row("split", strings::SPLIT, &Whole { place: place!(split_gb), min: 1, max: SPLIT_GB_MAX, stops: &[] })
+            .hint(strings::SPLIT_HINT),
+        row(
+            "per",
+            strings::PER_NODE,
+            &Whole { place: place!(per_node), min: 1, max: VNODES_MAX as u32, stops: VNODES },
+        ),
+        row("keys", strings::KEYS, &Whole { place: place!(n_keys), min: 1, max: N_KEYS_MAX, stops: KEYS }),
+        row("gb", strings::GB, &Whole { place: place!(gb), min: 1, max: GB_MAX, stops: &[] }),
+        row("mbs", strings::MBS, &Whole { place: place!(mbs), min: 1, max: MBS_MAX, stops: &[] })
+            .hint(strings::MBS_HINT),
+        row("do", strings::CHANGES, &Changes).hint(strings::CHANGES_HINT),
+        row("seed", strings::SEED, &Seed { place: place!(seed) }),
+        row("at", strings::CHANGES_LIST, &Count { place: AT, min: 1, max: |of| of.changes.len().max(1) as u8 }),
+        row(
+            "key",
+            strings::KEY,
+            &Text { place: place!(key), parse: parse_key, show: String::clone, control: KEY_FIELD },
+        ),
         row(
             "node",
-            words::NODE,
+            strings::NODE,
             &Text { place: place!(node), parse: parse_node, show: show_node, control: Control::Elsewhere },
         ),
         row(
             "o",
-            words::overload::TROUBLE,
-            &Choice { place: place!(overload.trouble), choices: TROUBLES, name: words::overload::trouble },
+            strings::overload::TROUBLE,
+            &Choice { place: place!(overload.trouble), choices: TROUBLES, name: strings::overload::trouble },
         ),
         row(
             "on",
-            words::overload::NODES,
+            strings::overload::NODES,
             &Whole {
                 place: place!(overload.n_nodes),
                 min: NODES_MIN as u32,
@@ -244,43 +253,43 @@ impl Config for RebalancingConfig {
         ),
         row(
             "ol",
-            words::overload::LOAD,
+            strings::overload::LOAD,
             &Whole { place: place!(overload.load_percent), min: 1, max: 100, stops: LOADS },
         ),
         row(
             "ox",
-            words::overload::EXTRA,
+            strings::overload::EXTRA,
             &Whole { place: place!(overload.extra_percent), min: 0, max: 300, stops: EXTRAS },
         ),
         row(
             "om",
-            words::overload::MINUTES,
+            strings::overload::MINUTES,
             &Whole { place: place!(overload.extra_min), min: 1, max: 30, stops: MINUTES },
         ),
         row(
             "ot",
-            words::overload::TIMEOUT,
+            strings::overload::TIMEOUT,
             &Whole { place: place!(overload.timeout_s), min: 1, max: 60, stops: TIMEOUTS_S },
         ),
         row(
             "oh",
-            words::overload::THROTTLE,
+            strings::overload::THROTTLE,
             &Whole { place: place!(overload.throttle_percent), min: 1, max: 90, stops: THROTTLES },
         ),
         row(
             "os",
-            words::overload::SHARD_MB,
+            strings::overload::SHARD_MB,
             &Whole { place: place!(overload.shard_mb), min: 1, max: 60_000, stops: SIZES_MB },
         ),
         row(
             "oa",
-            words::overload::AFTER,
+            strings::overload::AFTER,
             &Whole { place: place!(overload.after_min), min: 0, max: 40, stops: AFTERS_MIN },
         ),
         row(
             "oo",
-            words::overload::ORDER,
-            &Choice { place: place!(overload.order), choices: ORDERS, name: words::overload::order },
+            strings::overload::ORDER,
+            &Choice { place: place!(overload.order), choices: ORDERS, name: strings::overload::order },
         ),
     ];
 
@@ -408,7 +417,7 @@ fn show_weights(weights: &[Node]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::session::testing;
+    use crate::lab_kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

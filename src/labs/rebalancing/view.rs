@@ -4,33 +4,33 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::below::{self, RebalancingVisit};
 use super::controls::{deeds, settings};
+use super::key_moves::photos;
 use super::panels::compared;
-use super::photos::photos;
-use super::picture::{PictureVm, Shape, picture};
 use super::run::{self, Compare, RebalancingRun};
 use super::sampling::use_curves;
 use super::settings::{Kind, RebalancingConfig};
-use super::words;
-use crate::kit::drawers::CHALLENGES_DRAWER;
-use crate::kit::fields::field;
-use crate::kit::frame::{Page, unfinished, use_first_picture, use_frame};
-use crate::kit::later::{later, use_later};
-use crate::kit::session::{Session, use_session};
-use crate::kit::story::use_story;
-use crate::ui::cell_map;
-use crate::ui::panel::{nothing, once_running};
-use crate::ui::ring::{Ring, ring};
-use crate::work::{self, Work, use_work};
+use super::strings;
+use super::tabs::{self, RebalancingVisit};
+use super::view_model::{PictureVm, Shape, picture};
+use crate::lab_kit::controls::field;
+use crate::lab_kit::layout::{Page, unfinished, use_first_picture, use_frame};
+use crate::lab_kit::session::{Session, use_session};
+use crate::lab_kit::story::use_story;
+use crate::lab_kit::tabs::CHALLENGES_DRAWER;
+use crate::platform::jobs::{self, Work, use_work};
+use crate::ui::lazy::{later, use_later};
+use crate::ui::widgets::{nothing, once_running};
+use crate::viz::hash_ring::{Ring, ring};
+use crate::viz::shard_grid;
 
 /// What the bar of the work says.
-const WORK: work::Words =
-    work::Words { doing: words::DOING, stopped: words::STOPPED, stop: words::STOP, go_on: words::GO_ON };
+const WORK: jobs::Words =
+    jobs::Words { doing: strings::DOING, stopped: strings::STOPPED, stop: strings::STOP, go_on: strings::GO_ON };
 
 type Rebalancing = Session<RebalancingConfig>;
 
-later! { static DRAWERS: RebalancingVisit = rebalancing_below::rebalancing_drawers(below::drawers); }
+later! { static DRAWERS: RebalancingVisit = rebalancing_below::rebalancing_drawers(tabs::drawers); }
 
 /// The lab.
 #[component]
@@ -48,9 +48,9 @@ pub fn RebalancingLab() -> Html {
     let scene = use_memo(cause, |_| both.as_ref().map(|(run, shown)| Scene::of(shown, run)));
     let first = use_first_picture();
     let story = story.view(&session, None, frame.opening(CHALLENGES_DRAWER));
-    let page = Page { class: "rebalancing", names: [words::STAGE, words::SETTINGS], story, ..Page::default() };
+    let page = Page { class: "rebalancing", names: [strings::STAGE, strings::SETTINGS], story, ..Page::default() };
     let (Some((run, shown)), Some(scene)) = (both, &*scene) else {
-        return frame.view(&session, Page { stage: unfinished(first, work::bar(&work.progress, &WORK)), ..page });
+        return frame.view(&session, Page { stage: unfinished(first, jobs::bar(&work.progress, &WORK)), ..page });
     };
     let visit = RebalancingVisit {
         session: session.clone(),
@@ -86,7 +86,7 @@ fn stage(
         let session = session.clone();
         Callback::from(move |kind: Kind| session.note(move |config| config.kind = kind))
     };
-    let [figure, rest] = words::outcome(run.side(shown.kind), shown.at);
+    let [figure, rest] = strings::outcome(run.side(shown.kind), shown.at);
     html! {
         <>
             { photos(shown, run, is_narrow) }
@@ -94,7 +94,7 @@ fn stage(
                 { drawn(session, shown, run, scene) }
                 <div class="told">
                     <p role="status"><strong>{ figure }</strong>{ " " }{ rest }</p>
-                    { work::bar(&work.progress, &WORK) }
+                    { jobs::bar(&work.progress, &WORK) }
                     { deeds(session) }
                     { changes(session, shown) }
                     { compared(shown, run, &on_choose) }
@@ -112,7 +112,7 @@ fn drawn(session: &Rebalancing, shown: &RebalancingConfig, run: &RebalancingRun,
         let session = session.clone();
         Callback::from(move |name: String| session.note(move |config| config.key = name))
     };
-    let caption = vm.map(|vm| words::drawn(vm.drawn)).unwrap_or_default();
+    let caption = vm.map(|vm| strings::drawn(vm.drawn)).unwrap_or_default();
     html! {
         <figure class="drawn">
             { vm.map_or_else(nothing, |vm| shape(shown, run, vm, Some(&on_select))) }
@@ -126,7 +126,7 @@ fn asked(session: &Rebalancing, shown: &RebalancingConfig, owners: Option<[u16; 
     html! {
         <div class="asked">
             { once_running(|| field(session, "key")) }
-            <p role="status">{ words::key_said(shown.kind, &shown.key, owners) }</p>
+            <p role="status">{ strings::key_said(shown.kind, &shown.key, owners) }</p>
         </div>
     }
 }
@@ -152,15 +152,15 @@ fn shape(
     on_select: Option<&Callback<String>>,
 ) -> Html {
     let side = run.side(shown.kind);
-    let label = format!("{} {}", words::outcome(side, shown.at).join(" "), words::drawn(vm.drawn));
+    let label = format!("{} {}", strings::outcome(side, shown.at).join(" "), strings::drawn(vm.drawn));
     match &vm.shape {
         Shape::Cells(cells) => {
             // On its own page, the picture has words beside it.
-            let below = on_select.is_none().then(|| words::below(side, shown.at, vm.drawn)).flatten();
-            cell_map::picture(cells, label, below.as_ref())
+            let below = on_select.is_none().then(|| strings::below(side, shown.at, vm.drawn)).flatten();
+            shard_grid::picture(cells, label, below.as_ref())
         }
         Shape::Ring(vm, names) => {
-            let middle = words::middle(side, shown.at);
+            let middle = strings::middle(side, shown.at);
             let drawn = Ring { vm, label, middle: &middle, keys: names, selected: Some(0) };
             let on_select = on_select.map(|on_select| {
                 let (on_select, names) = (on_select.clone(), names.clone());
@@ -178,12 +178,12 @@ fn changes(session: &Rebalancing, shown: &RebalancingConfig) -> Html {
         let onclick = Callback::from(move |_: MouseEvent| session.note(move |config| config.at = at));
         let is_drawn = (at == shown.at).to_string();
         html! {
-            <li key={at}><button type="button" {onclick} aria-pressed={is_drawn}>{ words::nth(at, *change) }</button></li>
+            <li key={at}><button type="button" {onclick} aria-pressed={is_drawn}>{ strings::nth(at, *change) }</button></li>
         }
     };
     let is_alone = shown.changes.len() < 2;
     html! {
-        <ol class="changes" hidden={is_alone} aria-label={words::CHANGES_LIST}>
+        <ol class="changes" hidden={is_alone} aria-label={strings::CHANGES_LIST}>
             { for shown.changes.iter().enumerate().map(entry) }
         </ol>
     }
@@ -196,7 +196,7 @@ pub fn still_picture(config: &RebalancingConfig) -> Html {
     match Scene::of(config, &run).picture {
         Some(vm) => shape(config, &run, &vm, None),
         None => {
-            let [label, _] = words::outcome(side, config.at);
+            let [label, _] = strings::outcome(side, config.at);
             html! { <svg role="img" aria-label={label} viewBox="0 0 1 1"></svg> }
         }
     }

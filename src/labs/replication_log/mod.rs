@@ -4,17 +4,17 @@
 //! `settings` are what a link carries, `run` puts it to the model, and `words` say what comes of it; `drawing` and
 //! `panels` are Yew.
 
-mod drawing;
 mod panels;
 mod run;
 mod settings;
-mod words;
+mod strings;
+mod svg;
 
 use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::kit::later::later;
-use crate::kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
+use crate::ui::lazy::later;
 use settings::LogConfig;
 use yew::{Html, html};
 
@@ -43,14 +43,14 @@ later! { pub static PICTURE: PictureQuery = replication_log_picture::replication
 
 /// The picture of a scenario, to look at.
 fn still(shown: &PictureQuery) -> Html {
-    drawing::drawing(&run::outcome(&LogConfig::from_query(&shown.query).0), shown.room.is_narrow)
+    svg::drawing(&run::outcome(&LogConfig::from_query(&shown.query).0), shown.room.is_narrow)
 }
 
 /// What can be hidden: the parts of the page by their class, each with its heading.
-const PARTS: &[Knob] = &[("beside", words::SETTINGS), ("twin", words::TWIN), labs::PREDICTIONS, labs::TAKE];
+const PARTS: &[Knob] = &[("beside", strings::SETTINGS), ("twin", strings::TWIN), labs::PREDICTIONS, labs::TAKE];
 
 fn report(query: &str) -> Report {
     let (config, notes) = LogConfig::from_query(query);
     let outcome = run::outcome(&config);
-    Report { text: words::report(&config, &outcome), fingerprint: run::fingerprint(&outcome), notes }
+    Report { text: strings::report(&config, &outcome), fingerprint: run::fingerprint(&outcome), notes }
 }

@@ -5,27 +5,27 @@ use std::rc::Rc;
 use faultline_model::statements::{BadLine, Column, Difference, ReplayOutcome, Script, Table};
 use yew::prelude::*;
 
-use super::drawing::drawing;
 use super::settings::LogConfig;
-use super::{run, words};
-use crate::kit::drawers::{PREDICTIONS_DRAWER, Panels, drawer};
-use crate::kit::fields::{field, session_tools};
-use crate::kit::frame::{Page, use_frame};
-use crate::kit::session::{Session, use_session};
-use crate::kit::setting::Config;
-use crate::kit::story::use_story;
-use crate::ui::panel::select;
+use super::svg::drawing;
+use super::{run, strings};
+use crate::lab_kit::controls::{field, session_tools};
+use crate::lab_kit::layout::{Page, use_frame};
+use crate::lab_kit::session::{Session, use_session};
+use crate::lab_kit::setting::Config;
+use crate::lab_kit::story::use_story;
+use crate::lab_kit::tabs::{PREDICTIONS_DRAWER, Panels, drawer};
+use crate::platform::query_values::ours;
 use crate::ui::table::{Row, head, table, text};
 use crate::ui::text_field::{Given, Read, TextField, sentence};
-use crate::values::ours;
+use crate::ui::widgets::select;
 
 static PANELS: Panels<LogConfig> = Panels {
     drawers: &[drawer(
         "drawer-twin",
-        words::TWIN,
+        strings::TWIN,
         |of| html! { <div class="panels">{ twin(&run::outcome(of)) }</div> },
     )],
-    report: |of| words::report(of, &run::outcome(of)),
+    report: |of| strings::report(of, &run::outcome(of)),
 };
 
 /// The lab.
@@ -38,18 +38,18 @@ pub fn ReplicationLogLab() -> Html {
     let stage = html! {
         <>
             <div class="squared">{ drawing(&outcome, frame.room.is_narrow) }</div>
-            { lines(words::differences(&outcome)) }
+            { lines(strings::differences(&outcome)) }
         </>
     };
     let controls = html! {
         <>
             { settings(&session) }
-            <div class="tools">{ session_tools(&session, words::RESET) }</div>
+            <div class="tools">{ session_tools(&session, strings::RESET) }</div>
         </>
     };
     let page = Page {
         class: "replication-log",
-        names: [words::STAGE, words::SETTINGS],
+        names: [strings::STAGE, strings::SETTINGS],
         story: story.view(&session, None, frame.opening(PREDICTIONS_DRAWER)),
         fingerprint: Some(&|| run::fingerprint(&outcome)),
         stage,
@@ -63,13 +63,13 @@ pub fn ReplicationLogLab() -> Html {
 /// What the picture shows, as lists and tables.
 fn twin(outcome: &ReplayOutcome) -> Html {
     html! {
-        <section class="panel twin" aria-label={words::TWIN}>
-            <h2>{ words::TWIN }</h2>
+        <section class="panel twin" aria-label={strings::TWIN}>
+            <h2>{ strings::TWIN }</h2>
             <div class="log-and-tables">
                 { log(outcome) }
                 <div class="tables">
-                    { table_of(words::LEADER, 0, &outcome.leader, outcome) }
-                    { for (1..).zip(&outcome.followers).map(|(n, own)| table_of(&words::follower(n), n, own, outcome)) }
+                    { table_of(strings::LEADER, 0, &outcome.leader, outcome) }
+                    { for (1..).zip(&outcome.followers).map(|(n, own)| table_of(&strings::follower(n), n, own, outcome)) }
                 </div>
             </div>
         </section>
@@ -86,7 +86,7 @@ fn settings(session: &Session<LogConfig>) -> Html {
                 { field(session, "log") }
                 { field(session, "followers") }
             </div>
-            <TextField id="statements" label={words::STATEMENTS_LABEL} hint={words::STATEMENTS_NOTATION}
+            <TextField id="statements" label={strings::STATEMENTS_LABEL} hint={strings::STATEMENTS_NOTATION}
                 value={show_lines(&session.config.statements)} {read} {on_give} is_long=true chars_max=2000 />
             { field(session, "seed") }
         </div>
@@ -107,24 +107,24 @@ fn on_statements(session: &Session<LogConfig>) -> Callback<Given> {
 fn named(session: &Session<LogConfig>, on_select: Callback<String>) -> Html {
     let now = session.config.statements.to_string();
     let mut options: Vec<(String, String)> =
-        words::SCRIPTS.iter().map(|(name, text)| (ours::<Script>(text).to_string(), (*name).to_owned())).collect();
+        strings::SCRIPTS.iter().map(|(name, text)| (ours::<Script>(text).to_string(), (*name).to_owned())).collect();
     if !options.iter().any(|(text, _)| *text == now) {
-        options.push((now.clone(), words::OWN_SCRIPT.to_owned()));
+        options.push((now.clone(), strings::OWN_SCRIPT.to_owned()));
     }
-    select(words::SCRIPT_LABEL, options, &now, on_select)
+    select(strings::SCRIPT_LABEL, options, &now, on_select)
 }
 
 fn log(outcome: &ReplayOutcome) -> Html {
     let lines = outcome.log.iter().enumerate();
     html! {
-        <div class="written" role="region" tabindex="0" aria-label={words::WRITTEN}>
-            <h3>{ words::WRITTEN }</h3>
+        <div class="written" role="region" tabindex="0" aria-label={strings::WRITTEN}>
+            <h3>{ strings::WRITTEN }</h3>
             if outcome.log.is_empty() {
-                <p>{ words::EMPTY }</p>
+                <p>{ strings::EMPTY }</p>
             } else {
                 <p hidden=true></p>
             }
-            <ol>{ for lines.map(|(at, line)| html! { <li key={at}><code>{ words::log_line(line) }</code></li> }) }</ol>
+            <ol>{ for lines.map(|(at, line)| html! { <li key={at}><code>{ strings::log_line(line) }</code></li> }) }</ol>
         </div>
     }
 }

@@ -2,10 +2,10 @@
 
 use faultline_model::statements::{self, BadLine, LogKind, STORAGE_VERSION, Script, Substitutes, parse_script};
 
-use super::words;
-use crate::kit::setting::{Choice, Config, Control, Count, Seed, Setting, Value, keeps_trace, place, row};
-use crate::link::shortened;
-use crate::values::{Choices, ours};
+use super::strings;
+use crate::lab_kit::setting::{Choice, Config, Control, Count, Seed, Setting, Value, keeps_trace, place, row};
+use crate::platform::query::shortened;
+use crate::platform::query_values::{Choices, ours};
 
 /// The most followers: a third table shows nothing that two do not.
 const FOLLOWERS_MAX: u8 = 2;
@@ -74,10 +74,10 @@ impl LogConfig {
 impl Config for LogConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("followers", words::FOLLOWERS_LABEL, &Count { place: place!(followers), min: 1, max: |_| FOLLOWERS_MAX }),
-        row("log", words::WRITTEN_LABEL, &Choice { place: place!(written), choices: LOGS, name: words::written }),
-        row("script", words::SCRIPT_LABEL, &Statements),
-        row("seed", words::SEED_LABEL, &Seed { place: place!(seed) }),
+        row("followers", strings::FOLLOWERS_LABEL, &Count { place: place!(followers), min: 1, max: |_| FOLLOWERS_MAX }),
+        row("log", strings::WRITTEN_LABEL, &Choice { place: place!(written), choices: LOGS, name: strings::written }),
+        row("script", strings::SCRIPT_LABEL, &Statements),
+        row("seed", strings::SEED_LABEL, &Seed { place: place!(seed) }),
     ];
 
     keeps_trace!(trace);
@@ -112,7 +112,7 @@ impl Value<LogConfig> for Statements {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::session::testing;
+    use crate::lab_kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

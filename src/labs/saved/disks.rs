@@ -5,7 +5,7 @@
 use faultline_model::storage::power_cut::{Fate, Page};
 use yew::prelude::*;
 
-use super::picture::Found;
+use super::view_model::Found;
 
 /// How wide a disk can be drawn, widest first. It is two thirds as high.
 const WIDTHS: [i32; 9] = [51, 42, 36, 27, 21, 15, 9, 6, 3];

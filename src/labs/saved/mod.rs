@@ -5,15 +5,15 @@
 //! is seen of each row, `words` what it comes to, and `challenge` marks goals: all pure. `drawing`, `disks`, `view`
 //! and `below` are Yew.
 
-mod below;
 mod challenge;
 mod disks;
-mod drawing;
-mod order;
-mod picture;
 mod settings;
+mod step_order;
+mod strings;
+mod svg;
+mod tabs;
 mod view;
-mod words;
+mod view_model;
 
 use faultline_model::prng::{Fnv1a, short_name};
 use faultline_model::storage::power_cut::{self, Cut, Plan};
@@ -21,9 +21,9 @@ use yew::{Html, html};
 
 use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::kit::later::later;
-use crate::kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::setting::{Config, lockable, n_lockable};
 use crate::labs::{self, Knob};
+use crate::ui::lazy::later;
 use settings::SavedConfig;
 
 const LAB: Lab = content::rows::SAVED;
@@ -53,15 +53,15 @@ later! { pub static PICTURE: PictureQuery = saved_picture::saved_still(still); }
 fn still(shown: &PictureQuery) -> Html {
     let config = SavedConfig::from_query(&shown.query).0;
     let plan = config.plan();
-    drawing::drawing(&plan, &cuts(&plan, config.has_cut), shown.room.is_narrow, None)
+    svg::drawing(&plan, &cuts(&plan, config.has_cut), shown.room.is_narrow, None)
 }
 
 /// What can be hidden: the parts of the page by their class, each with its heading.
 const PARTS: &[Knob] = &[
-    ("beside", words::CONTROLS),
-    ("program", words::STEPS),
-    ("listed", words::DISKS),
-    ("figures", words::FIGURES),
+    ("beside", strings::CONTROLS),
+    ("program", strings::STEPS),
+    ("listed", strings::DISKS),
+    ("figures", strings::FIGURES),
     labs::PREDICTIONS,
     labs::CHALLENGES,
     labs::TAKE,
@@ -76,7 +76,7 @@ fn report(query: &str) -> Report {
     let (config, notes) = SavedConfig::from_query(query);
     let plan = config.plan();
     let cuts = cuts(&plan, config.has_cut);
-    Report { text: words::report(&config, &cuts), fingerprint: fingerprint(&plan, &cuts), notes }
+    Report { text: strings::report(&config, &cuts), fingerprint: fingerprint(&plan, &cuts), notes }
 }
 
 /// A short name of all disks that can be left, each with what became of the change.

@@ -3,12 +3,12 @@
 use faultline_model::storage::power_cut::{Force, PAGES_MAX, Plan};
 use faultline_model::tick::Tick;
 
-use super::order::Order;
-use super::words;
-use crate::kit::setting::{
+use super::step_order::Order;
+use super::strings;
+use crate::lab_kit::setting::{
     Choice, Config, Control, Count, Setting, Span, Switch, Text, Whole, keeps_trace, place, row,
 };
-use crate::values::Choices;
+use crate::platform::query_values::Choices;
 
 const FORCES: Choices<Force> = &[("works", Force::Works), ("fails", Force::FailsOnce), ("lies", Force::Lies)];
 
@@ -72,37 +72,37 @@ impl Config for SavedConfig {
     const SETTINGS: &'static [Setting<Self>] = &[
         row(
             "order",
-            words::ORDER_LABEL,
+            strings::ORDER_LABEL,
             &Text { place: place!(order), parse: Order::parse, show: Order::show, control: Control::Elsewhere },
         ),
-        row("cut", words::CUT_LABEL, &Switch { place: place!(has_cut), is_inverted: false }),
-        row("pages", words::PAGES_LABEL, &Count { place: place!(n_pages), min: 1, max: |_| PAGES_MAX })
-            .hint(words::PAGES_HINT),
-        row("checksum", words::CHECKSUM_LABEL, &Switch { place: place!(has_checksum), is_inverted: false }),
-        row("force", words::FORCE_LABEL, &Choice { place: place!(force), choices: FORCES, name: words::force }),
+        row("cut", strings::CUT_LABEL, &Switch { place: place!(has_cut), is_inverted: false }),
+        row("pages", strings::PAGES_LABEL, &Count { place: place!(n_pages), min: 1, max: |_| PAGES_MAX })
+            .hint(strings::PAGES_HINT),
+        row("checksum", strings::CHECKSUM_LABEL, &Switch { place: place!(has_checksum), is_inverted: false }),
+        row("force", strings::FORCE_LABEL, &Choice { place: place!(force), choices: FORCES, name: strings::force }),
         row(
             "together",
-            words::TOGETHER_LABEL,
+            strings::TOGETHER_LABEL,
             &Whole { place: place!(together), min: 1, max: 1_000, stops: &[1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000] },
         ),
-        row("takes", words::TAKES_LABEL, &Span { place: place!(takes), min: Tick(10), max: Tick::SECOND }),
+        row("takes", strings::TAKES_LABEL, &Span { place: place!(takes), min: Tick(10), max: Tick::SECOND }),
         row(
             "rate",
-            words::RATE_LABEL,
+            strings::RATE_LABEL,
             &Whole { place: place!(rate), min: 1, max: 10_000, stops: &[1, 10, 100, 1_000, 10_000] },
         ),
         row(
             "every",
-            words::EVERY_LABEL,
+            strings::EVERY_LABEL,
             &Span { place: place!(every), min: Tick::MILLISECOND, max: Tick(10 * Tick::SECOND.0) },
         )
-        .hint(words::EVERY_HINT),
+        .hint(strings::EVERY_HINT),
         row(
             "checkpoint",
-            words::CHECKPOINT_LABEL,
+            strings::CHECKPOINT_LABEL,
             &Span { place: place!(checkpoint), min: Tick::SECOND, max: Tick(10 * Tick::MINUTE.0) },
         ),
-        row("failure", words::MTBF_LABEL, &Span { place: place!(mtbf), min: Tick::HOUR, max: Tick::YEAR }),
+        row("failure", strings::MTBF_LABEL, &Span { place: place!(mtbf), min: Tick::HOUR, max: Tick::YEAR }),
         row("row", "", &Count { place: place!(row), min: 0, max: |_| 5 }),
     ];
 
@@ -112,7 +112,7 @@ impl Config for SavedConfig {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::session::testing;
+    use crate::lab_kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

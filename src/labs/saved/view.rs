@@ -4,19 +4,19 @@ use faultline_model::storage::power_cut::{Cut, Plan};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::below::{self, DISKS_DRAWER, SavedVisit};
-use super::drawing::drawing;
 use super::settings::SavedConfig;
-use super::{cuts, fingerprint, words};
-use crate::kit::drawers::CHALLENGES_DRAWER;
-use crate::kit::fields::marking;
-use crate::kit::frame::{Page, use_frame};
-use crate::kit::later::{later, use_later};
-use crate::kit::session::{Session, use_session};
-use crate::kit::story::use_story;
-use crate::ui::crash_rows::{Rows, promises};
+use super::svg::drawing;
+use super::tabs::{self, DISKS_DRAWER, SavedVisit};
+use super::{cuts, fingerprint, strings};
+use crate::lab_kit::controls::marking;
+use crate::lab_kit::layout::{Page, use_frame};
+use crate::lab_kit::session::{Session, use_session};
+use crate::lab_kit::story::use_story;
+use crate::lab_kit::tabs::CHALLENGES_DRAWER;
+use crate::ui::lazy::{later, use_later};
+use crate::viz::primitives::{Rows, promises};
 
-later! { static DRAWERS: SavedVisit = saved_below::saved_drawers(below::drawers); }
+later! { static DRAWERS: SavedVisit = saved_below::saved_drawers(tabs::drawers); }
 
 /// The lab.
 #[component]
@@ -48,13 +48,13 @@ pub fn SavedLab() -> Html {
     };
     let controls = html! {
         <>
-            <div class="fields" role="group" aria-label={words::ORDER_LABEL}>{ early(&session) }</div>
-            { promises(words::promises(plan, &cuts)) }
+            <div class="fields" role="group" aria-label={strings::ORDER_LABEL}>{ early(&session) }</div>
+            { promises(strings::promises(plan, &cuts)) }
         </>
     };
     let page = Page {
         class: "saved simulated",
-        names: [words::STAGE, words::CONTROLS],
+        names: [strings::STAGE, strings::CONTROLS],
         story: story.view(&session, None, frame.opening(CHALLENGES_DRAWER)),
         fingerprint: Some(&|| run.clone()),
         stage,
@@ -79,7 +79,7 @@ fn early(session: &Session<SavedConfig>) -> Html {
         <div class={marking(session, "order")}>
             <label class="field check">
                 <input type="checkbox" checked={session.config.order.is_told_early()} {onchange} />
-                <span>{ words::EARLY }</span>
+                <span>{ strings::EARLY }</span>
             </label>
         </div>
     }

@@ -9,11 +9,11 @@ use faultline_model::trace::Recording;
 
 use super::run::{self, Cost, n_leader_crashes};
 use super::settings::LeaderConfig;
-use super::words;
-use crate::experiment::breaker::goal;
-use crate::experiment::script::Scripted;
-use crate::experiment::{Experiment, words as labels};
-use crate::ui::challenges::Condition;
+use super::strings;
+use crate::lab_kit::challenges::Condition;
+use crate::lab_kit::sim::counterexample::goal;
+use crate::lab_kit::sim::scenario::Scripted;
+use crate::lab_kit::sim::{Experiment, strings as labels};
 
 /// Marks one condition; none that this lab does not know.
 pub fn condition(name: &str, value: &str, config: &LeaderConfig, experiment: &Experiment) -> Option<Condition> {
@@ -26,16 +26,16 @@ pub fn condition(name: &str, value: &str, config: &LeaderConfig, experiment: &Ex
     }
     if name == "any_crash" {
         let losing = losing_crash(config, experiment);
-        return Some(Condition { words: words::goal_any_crash(losing), is_met: losing.is_none() });
+        return Some(Condition { words: strings::goal_any_crash(losing), is_met: losing.is_none() });
     }
     if name == "reads_not" {
-        return Some(Condition { words: words::GOAL_NOT_LEADER.to_owned(), is_met: config.reads != Reads::Leader });
+        return Some(Condition { words: strings::GOAL_NOT_LEADER.to_owned(), is_met: config.reads != Reads::Leader });
     }
     if name == "lag" || name == "lat" || name == "service" {
         let (words, now) = match name {
-            "lag" => (words::LAG_LABEL, config.lag.to_string()),
-            "lat" => (words::LATENCY_LABEL, config.latency.to_string()),
-            _ => (words::SERVICE_LABEL, config.service.compact()),
+            "lag" => (strings::LAG_LABEL, config.lag.to_string()),
+            "lat" => (strings::LATENCY_LABEL, config.latency.to_string()),
+            _ => (strings::SERVICE_LABEL, config.service.compact()),
         };
         return Some(Condition { words: labels::goal(words, "", value, &now), is_met: now == value });
     }
@@ -82,18 +82,18 @@ fn counted(subject: &str, config: &LeaderConfig, experiment: &Experiment) -> Opt
     let cost = Cost::of(config, experiment, recording.end());
     let count = |label, n: usize| Some((label, n as u64, n.to_string()));
     let time = |label, span: Option<Tick>| {
-        let shown = span.map_or_else(|| words::NONE.to_owned(), labels::span);
+        let shown = span.map_or_else(|| strings::NONE.to_owned(), labels::span);
         Some((label, span.map_or(u64::MAX, |span| span.0), shown))
     };
     match subject {
-        "leader_crashes" => count(words::GOAL_CRASHES, n_leader_crashes(recording)),
-        "writes" => count(words::GOAL_WRITES, n_done(recording, true)),
-        "reads" => count(words::GOAL_READS, n_done(recording, false)),
-        "failovers" => count(words::GOAL_FAILOVERS, cost.n_failovers),
-        "refused" => count(words::GOAL_UNANSWERED, cost.n_writes_unanswered),
-        "without_leader_ms" => time(words::GOAL_WITHOUT, Some(cost.without_leader)),
-        "write_ms" => time(words::GOAL_WRITE_MS, cost.writes.map(|writes| writes.median)),
-        "read_ms" => time(words::GOAL_READ_MS, cost.reads.map(|reads| reads.slowest)),
+        "leader_crashes" => count(strings::GOAL_CRASHES, n_leader_crashes(recording)),
+        "writes" => count(strings::GOAL_WRITES, n_done(recording, true)),
+        "reads" => count(strings::GOAL_READS, n_done(recording, false)),
+        "failovers" => count(strings::GOAL_FAILOVERS, cost.n_failovers),
+        "refused" => count(strings::GOAL_UNANSWERED, cost.n_writes_unanswered),
+        "without_leader_ms" => time(strings::GOAL_WITHOUT, Some(cost.without_leader)),
+        "write_ms" => time(strings::GOAL_WRITE_MS, cost.writes.map(|writes| writes.median)),
+        "read_ms" => time(strings::GOAL_READ_MS, cost.reads.map(|reads| reads.slowest)),
         _ => None,
     }
 }
@@ -114,7 +114,7 @@ fn us(text: &str) -> Option<u64> {
 mod tests {
     use super::*;
     use crate::content::challenges_of;
-    use crate::kit::setting::Config;
+    use crate::lab_kit::setting::Config;
 
     /// The conditions of a challenge that its start does not meet with other settings.
     fn open(id: &str, settings: &[(&str, &str)]) -> Vec<String> {
@@ -123,7 +123,7 @@ mod tests {
         let kept: Vec<&str> = challenge.start.split('&').filter(is_kept).collect();
         let settings: String = settings.iter().map(|(key, value)| format!("&{key}={value}")).collect();
         let query = kept.join("&") + &settings;
-        let config = LeaderConfig::from_query(&crate::link::from_readable(&query)).0;
+        let config = LeaderConfig::from_query(&crate::platform::query::from_readable(&query)).0;
         let experiment = run::experiment(&config);
         let marked = challenge.conditions.iter().map(|(name, value)| condition(name, value, &config, &experiment));
         marked.flatten().filter(|it| !it.is_met).map(|it| it.words).collect()

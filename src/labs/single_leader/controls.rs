@@ -3,10 +3,10 @@
 use yew::prelude::*;
 
 use super::settings::LeaderConfig;
-use super::words;
-use crate::kit::fields::fields;
-use crate::kit::session::Session;
-use crate::ui::panel::panel;
+use super::strings;
+use crate::lab_kit::controls::fields;
+use crate::lab_kit::session::Session;
+use crate::ui::widgets::panel;
 
 type Leaders = Session<LeaderConfig>;
 
@@ -17,16 +17,16 @@ pub fn sizes(session: &Leaders) -> Html {
 
 /// How far followers lag, and who answers reads.
 pub fn reading(session: &Leaders) -> Html {
-    panel("reading", words::READING, vec![fields(session, "", &["reads", "ask", "lag", "apply"])])
+    panel("reading", strings::READING, vec![fields(session, "", &["reads", "ask", "lag", "apply"])])
 }
 
 /// How a leader is found to be gone, and replaced.
 pub fn replacing(session: &Leaders) -> Html {
     let keys = ["failover", "ping", "timeout", "majority", "fencing", "standby", "service"];
-    panel("replacing", words::REPLACING, vec![fields(session, "", &keys)])
+    panel("replacing", strings::REPLACING, vec![fields(session, "", &keys)])
 }
 
 /// The network and its luck.
 pub fn network(session: &Leaders) -> Html {
-    panel("network", words::NETWORK, vec![fields(session, "", &["lat", "loss", "dup", "seed"])])
+    panel("network", strings::NETWORK, vec![fields(session, "", &["lat", "loss", "dup", "seed"])])
 }

@@ -6,13 +6,13 @@ use yew::prelude::*;
 
 use super::run::{Cost, Variant, compared};
 use super::settings::LeaderConfig;
-use super::words;
-use crate::experiment::{Experiment, words as labels};
-use crate::link;
-use crate::route::Route;
-use crate::site::Link;
-use crate::ui::panel::{hint, panel};
+use super::strings;
+use crate::lab_kit::sim::{Experiment, strings as labels};
+use crate::platform::navigation::Link;
+use crate::platform::query;
+use crate::platform::route::Route;
 use crate::ui::table::{Row, head, row, table};
+use crate::ui::widgets::{hint, panel};
 
 /// The panel.
 pub fn failover_panel(config: &LeaderConfig, experiment: &Experiment) -> Html {
@@ -22,15 +22,15 @@ pub fn failover_panel(config: &LeaderConfig, experiment: &Experiment) -> Html {
             cost.n_failovers.to_string(),
             cost.n_writes_lost.to_string(),
             cost.n_writes_unanswered.to_string(),
-            words::median(cost.writes),
+            strings::median(cost.writes),
         ];
-        Row { class: if variant == Variant::AsSet { "chosen" } else { "" }, ..row(words::variant(variant), cells) }
+        Row { class: if variant == Variant::AsSet { "chosen" } else { "" }, ..row(strings::variant(variant), cells) }
     };
     let rows = compared(config, experiment).into_iter().map(line).collect();
-    let columns = head(&words::COST_COLUMNS);
+    let columns = head(&strings::COST_COLUMNS);
     let families = Route::lab("families");
     let steps = write_steps(&config.script.steps);
-    let query = link::write(&[("between", Tick::ZERO.compact()), ("do", steps)]);
-    let elsewhere = html! { <p><Link to={families} {query}>{ words::ACTIVE_ACTIVE }</Link></p> };
-    panel("costs", words::COSTS, vec![table(words::COSTS, &columns, rows), hint(words::COSTS_HINT), elsewhere])
+    let query = query::write(&[("between", Tick::ZERO.compact()), ("do", steps)]);
+    let elsewhere = html! { <p><Link to={families} {query}>{ strings::ACTIVE_ACTIVE }</Link></p> };
+    panel("costs", strings::COSTS, vec![table(strings::COSTS, &columns, rows), hint(strings::COSTS_HINT), elsewhere])
 }

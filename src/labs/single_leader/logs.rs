@@ -8,12 +8,12 @@ use faultline_model::world::{Run, run_until};
 use yew::prelude::*;
 
 use super::settings::LeaderConfig;
-use super::words;
-use crate::route::Route;
-use crate::site::Link;
-use crate::ui::panel::{hint, panel};
+use super::strings;
+use crate::platform::navigation::Link;
+use crate::platform::route::Route;
 use crate::ui::table::{Row, table, text};
-use crate::ui::words::called;
+use crate::ui::widgets::{hint, panel};
+use crate::viz::strings::called;
 
 /// The most indices that are shown; the last ones.
 const SHOWN_MAX: usize = 12;
@@ -95,17 +95,17 @@ pub fn log_panel(config: &LeaderConfig, at: Tick) -> Html {
     let n = logs.iter().map(Vec::len).max().unwrap_or_default();
     let first = n.saturating_sub(SHOWN_MAX);
     let indices = (first..n).map(|at| text((at + 1).to_string()));
-    let columns: Vec<Html> = std::iter::once(text(words::INDEX)).chain(indices).collect();
+    let columns: Vec<Html> = std::iter::once(text(strings::INDEX)).chain(indices).collect();
     let row = |(id, log): (u8, &Vec<Vec<Cell>>)| {
         let cells = (first..n).map(|at| log.get(at).map_or_else(Html::default, |cells| entry(cells)));
         Row { class: "", name: text(called(Endpoint::Replica(id))), cells: cells.collect() }
     };
     let rows = (0..).zip(&logs).map(row).collect();
-    let explanation = if n == 0 { words::NO_ENTRY } else { words::LOGS_HINT };
+    let explanation = if n == 0 { strings::NO_ENTRY } else { strings::LOGS_HINT };
     let elsewhere = html! {
-        <p>{ words::WHAT_STANDS }<Link to={Route::lab("replication_log")}>{ words::REPLICATION_LOG }</Link>{ "." }</p>
+        <p>{ strings::WHAT_STANDS }<Link to={Route::lab("replication_log")}>{ strings::REPLICATION_LOG }</Link>{ "." }</p>
     };
-    panel("logs", words::LOGS, vec![table(words::LOGS, &columns, rows), hint(explanation), elsewhere])
+    panel("logs", strings::LOGS, vec![table(strings::LOGS, &columns, rows), hint(explanation), elsewhere])
 }
 
 fn entry(cells: &[Cell]) -> Html {
@@ -118,7 +118,7 @@ fn entry(cells: &[Cell]) -> Html {
         html! {
             <span key={at} class={classes!(class, cell.is_told.then_some("told"))}>
                 <b>{ &cell.text }</b>
-                <small>{ words::entry(cell) }</small>
+                <small>{ strings::entry(cell) }</small>
             </span>
         }
     };

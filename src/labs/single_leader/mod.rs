@@ -4,23 +4,23 @@
 //! the same steps under other settings. `logs` reads the replicas' logs at the playhead. `words` says what comes of it,
 //! `challenge` what goals ask; the rest is Yew.
 
-mod below;
 mod challenge;
 mod controls;
 mod failover;
-mod living;
+mod live;
 mod logs;
 mod run;
 mod settings;
+mod strings;
+mod tabs;
 mod view;
-mod words;
 
 use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::experiment::words as labels;
-use crate::kit::later::later;
-use crate::kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::sim::strings as labels;
 use crate::labs::{self, Knob};
+use crate::ui::lazy::later;
 use settings::LeaderConfig;
 use yew::{Html, html};
 
@@ -52,20 +52,20 @@ later! { pub static PICTURE: PictureQuery = single_leader_picture::single_leader
 
 /// The picture of a scenario, to look at.
 fn still(shown: &PictureQuery) -> Html {
-    crate::living::still::<LeaderConfig>(shown)
+    crate::lab_kit::live::still::<LeaderConfig>(shown)
         .unwrap_or_else(|| view::picture(&LeaderConfig::from_query(&shown.query).0, shown.room.picture()))
 }
 
 /// What can be hidden: the parts of the page by their class, each with its heading.
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
-    ("beside", words::SIZES),
+    ("beside", strings::SIZES),
     ("deeds-of-lab", labels::DEEDS),
-    ("logs", words::LOGS),
-    ("reading", words::READING),
-    ("network", words::NETWORK),
-    ("replacing", words::REPLACING),
-    ("costs", words::COSTS),
+    ("logs", strings::LOGS),
+    ("reading", strings::READING),
+    ("network", strings::NETWORK),
+    ("replacing", strings::REPLACING),
+    ("costs", strings::COSTS),
     ("through-time", labels::THROUGH_TIME),
     ("log-panel", labels::LOG),
     ("held", labels::HELD),
@@ -76,10 +76,10 @@ const PARTS: &[Knob] = &[
 ];
 
 fn report(query: &str) -> Report {
-    if let Some(report) = crate::living::report_on::<LeaderConfig>(query) {
+    if let Some(report) = crate::lab_kit::live::report_on::<LeaderConfig>(query) {
         return report;
     }
     let (config, notes) = LeaderConfig::from_query(query);
     let experiment = run::experiment(&config);
-    Report { text: words::report(&config, &experiment), fingerprint: experiment.recording.fingerprint(), notes }
+    Report { text: strings::report(&config, &experiment), fingerprint: experiment.recording.fingerprint(), notes }
 }

@@ -11,8 +11,8 @@ use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 
 use super::settings::LeaderConfig;
-use crate::experiment::Experiment;
-use crate::experiment::account::Latencies;
+use crate::lab_kit::sim::Experiment;
+use crate::lab_kit::sim::client_stats::Latencies;
 
 /// How long a cold standby takes to start where the page compares.
 const COLD: Tick = Tick(60_000);
@@ -173,13 +173,13 @@ mod tests {
 
     #[test]
     fn what_cards_call_the_least_is_what_the_search_finds() {
-        use crate::experiment::breaker::testing::least;
+        use crate::lab_kit::sim::counterexample::testing::least;
         least::<LeaderConfig, _>(&[("least-lost-write", Property::NoAckedWriteLost)], question);
     }
 
     #[test]
     fn what_is_found_breaks_the_promise_in_the_lab() {
-        use crate::experiment::breaker::testing::broken;
+        use crate::lab_kit::sim::counterexample::testing::broken;
         for query in ["", "acks=1", "followers=1&failover=off", "fencing=off&majority=off", "reads=leader"] {
             let all = broken::<LeaderConfig, _>(query, question, experiment);
             assert!(!all.is_empty(), "{query}");
@@ -202,7 +202,7 @@ mod tests {
 
     #[test]
     fn a_write_takes_what_the_closed_form_says() {
-        use crate::kit::setting::Config;
+        use crate::lab_kit::setting::Config;
         for (query, us) in [("", 2_000), ("acks=1", 6_000), ("acks=2&lat=7ms", 16_000), ("service=5ms", 7_000)] {
             let query = format!("{query}&failover=off&do=0 write c0 r0 x=1");
             let config = LeaderConfig::from_query(&query).0;

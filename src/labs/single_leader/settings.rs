@@ -7,14 +7,14 @@ use faultline_model::protocols::single_leader::{Apply, Failover, Reads, SingleLe
 use faultline_model::tick::Tick;
 use faultline_model::world::{Routing, Setup};
 
-use super::words;
-use crate::experiment::live;
-use crate::experiment::script::{self, Script, Scripted};
-use crate::kit::setting::{
+use super::strings;
+use crate::lab_kit::setting::{
     Choice, Config, Count, FIELD, OFF_ON, Percent, Place, Setting, Span, Text, keeps_trace, place, row,
 };
-use crate::link::{self, Fields};
-use crate::values::{Choices, millionths, n_clients, parse_latency, parse_span, steps_pair};
+use crate::lab_kit::sim::live_params;
+use crate::lab_kit::sim::scenario::{self, Script, Scripted};
+use crate::platform::query::{self, Fields};
+use crate::platform::query_values::{Choices, millionths, n_clients, parse_latency, parse_span, steps_pair};
 
 /// The most followers.
 const FOLLOWERS_MAX: u8 = 5;
@@ -162,54 +162,54 @@ impl Scripted for LeaderConfig {
 impl Config for LeaderConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        live::until(),
-        row("followers", words::FOLLOWERS_LABEL, &Count { place: FOLLOWERS, min: 1, max: |_| FOLLOWERS_MAX }),
-        row("acks", words::ACKS_LABEL, &Count { place: place!(acks), min: 0, max: |of| of.followers }),
+        live_params::until(),
+        row("followers", strings::FOLLOWERS_LABEL, &Count { place: FOLLOWERS, min: 1, max: |_| FOLLOWERS_MAX }),
+        row("acks", strings::ACKS_LABEL, &Count { place: place!(acks), min: 0, max: |of| of.followers }),
         row(
             "lag",
-            words::LAG_LABEL,
+            strings::LAG_LABEL,
             &Text { place: place!(lag), parse: parse_latency, show: Latency::to_string, control: FIELD },
         )
-        .hint(words::LAG_HINT),
-        row("apply", words::APPLY_LABEL, &Choice { place: place!(apply), choices: APPLY, name: words::apply }),
-        row("reads", words::READS_LABEL, &Choice { place: place!(reads), choices: READS, name: words::reads }),
-        row("ask", words::ASK_LABEL, &Choice { place: place!(ask), choices: ASK, name: words::ask }),
+        .hint(strings::LAG_HINT),
+        row("apply", strings::APPLY_LABEL, &Choice { place: place!(apply), choices: APPLY, name: strings::apply }),
+        row("reads", strings::READS_LABEL, &Choice { place: place!(reads), choices: READS, name: strings::reads }),
+        row("ask", strings::ASK_LABEL, &Choice { place: place!(ask), choices: ASK, name: strings::ask }),
         row(
             "failover",
-            words::FAILOVER_LABEL,
-            &Choice { place: place!(has_failover), choices: OFF_ON, name: words::failover },
+            strings::FAILOVER_LABEL,
+            &Choice { place: place!(has_failover), choices: OFF_ON, name: strings::failover },
         ),
-        row("ping", words::PING_LABEL, &Span { place: place!(failover.ping), min: SPAN.0, max: SPAN.1 }),
-        row("timeout", words::TIMEOUT_LABEL, &Span { place: place!(failover.timeout), min: SPAN.0, max: SPAN.1 }),
+        row("ping", strings::PING_LABEL, &Span { place: place!(failover.ping), min: SPAN.0, max: SPAN.1 }),
+        row("timeout", strings::TIMEOUT_LABEL, &Span { place: place!(failover.timeout), min: SPAN.0, max: SPAN.1 }),
         row(
             "majority",
-            words::MAJORITY_LABEL,
-            &Choice { place: place!(failover.majority), choices: OFF_ON, name: words::majority },
+            strings::MAJORITY_LABEL,
+            &Choice { place: place!(failover.majority), choices: OFF_ON, name: strings::majority },
         ),
         row(
             "fencing",
-            words::FENCING_LABEL,
-            &Choice { place: place!(failover.fencing), choices: OFF_ON, name: words::fencing },
+            strings::FENCING_LABEL,
+            &Choice { place: place!(failover.fencing), choices: OFF_ON, name: strings::fencing },
         ),
         row(
             "standby",
-            words::STANDBY_LABEL,
+            strings::STANDBY_LABEL,
             &Text { place: place!(failover.startup), parse: parse_standby, show: show_standby, control: FIELD },
         )
-        .hint(words::STANDBY_HINT),
-        row("service", words::SERVICE_LABEL, &Span { place: place!(service), min: Tick::ZERO, max: SERVICE_MAX }),
+        .hint(strings::STANDBY_HINT),
+        row("service", strings::SERVICE_LABEL, &Span { place: place!(service), min: Tick::ZERO, max: SERVICE_MAX }),
         row(
             "lat",
-            words::LATENCY_LABEL,
+            strings::LATENCY_LABEL,
             &Text { place: place!(latency), parse: parse_latency, show: Latency::to_string, control: FIELD },
         )
-        .hint(words::LAG_HINT),
-        row("loss", words::LOSS_LABEL, &Percent { place: place!(loss) }),
-        row("dup", words::DUPLICATION_LABEL, &Percent { place: place!(duplication) }),
-        script::seed(),
-        script::steps(),
-        script::at(),
-        live::changes(),
+        .hint(strings::LAG_HINT),
+        row("loss", strings::LOSS_LABEL, &Percent { place: place!(loss) }),
+        row("dup", strings::DUPLICATION_LABEL, &Percent { place: place!(duplication) }),
+        scenario::seed(),
+        scenario::steps(),
+        scenario::at(),
+        live_params::changes(),
     ];
 
     keeps_trace!(script.trace);
@@ -219,7 +219,7 @@ impl Config for LeaderConfig {
         let moved = MOVED.map(|key| (key, fields.take_text(key)));
         let there: Vec<_> = moved.into_iter().filter_map(|(key, value)| Some((key, value?))).collect();
         if let Some((key, _)) = there.first() {
-            let link = link::write(&there);
+            let link = query::write(&there);
             let message =
                 format!("the log has a lab of its own now, with these settings: labs/replication_log/?{link}");
             fields.note(key, message);
@@ -246,7 +246,7 @@ fn show_standby(startup: &Tick) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::session::testing;
+    use crate::lab_kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

@@ -2,31 +2,31 @@
 
 use yew::prelude::*;
 
-use super::below;
 use super::controls::sizes;
 use super::settings::LeaderConfig;
-use super::{run, words};
-use crate::experiment::held_at;
-use crate::experiment::kinds::SINGLE_LEADER;
-use crate::experiment::scene::{Scene, System, Visit, use_run, use_scene};
-use crate::experiment::script::Scripted;
-use crate::experiment::stage::held_lines;
-use crate::kit::frame::Page;
-use crate::kit::later::{later, use_later};
-use crate::kit::session::Session;
-use crate::living;
-use crate::ui::cluster::{Cluster, still_cluster};
-use crate::ui::cluster_layout::Size;
-use crate::ui::film::Film;
-use crate::ui::panel::hint;
+use super::tabs;
+use super::{run, strings};
+use crate::lab_kit::layout::Page;
+use crate::lab_kit::live;
+use crate::lab_kit::session::Session;
+use crate::lab_kit::sim::held_at;
+use crate::lab_kit::sim::message_styles::SINGLE_LEADER;
+use crate::lab_kit::sim::panels::held_lines;
+use crate::lab_kit::sim::replay::{Scene, System, Visit, use_run, use_scene};
+use crate::lab_kit::sim::scenario::Scripted;
+use crate::ui::lazy::{later, use_later};
+use crate::ui::widgets::hint;
+use crate::viz::cluster::layout::Size;
+use crate::viz::cluster::{Cluster, still_cluster};
+use crate::viz::playback::trace_index::Film;
 
 type LeaderScene = Scene<LeaderConfig>;
 
-later! { static DEEDS: LeaderScene = single_leader_below::single_leader_deeds(below::deeds); }
-later! { static PROMISES: LeaderScene = single_leader_below::single_leader_promises(below::promises); }
-later! { static DRAWERS: LeaderScene = single_leader_below::single_leader_drawers(below::drawers); }
+later! { static DEEDS: LeaderScene = single_leader_below::single_leader_deeds(tabs::deeds); }
+later! { static PROMISES: LeaderScene = single_leader_below::single_leader_promises(tabs::promises); }
+later! { static DRAWERS: LeaderScene = single_leader_below::single_leader_drawers(tabs::drawers); }
 
-later! { static LIVING: Session<LeaderConfig> = single_leader_living::single_leader_living(living::page); }
+later! { static LIVING: Session<LeaderConfig> = single_leader_living::single_leader_living(live::page); }
 
 /// The lab: a run that ends, or one in which people go on and on.
 #[component]
@@ -50,7 +50,7 @@ fn Staged(Visit { session }: &Visit<LeaderConfig>) -> Html {
     let chosen = scene.still("beside", chosen);
     scene.view(Page {
         class: "simulated single-leader",
-        names: [words::STAGE, words::SIZES],
+        names: [strings::STAGE, strings::SIZES],
         stage: picture,
         controls: html! { <>{ chosen }{ promises }</> },
         below: drawers.of(&scene),
@@ -63,7 +63,7 @@ fn chosen(scene: &LeaderScene) -> Html {
     html! {
         <>
             { sizes(&scene.session) }
-            { hint(words::acknowledged(scene.config())) }
+            { hint(strings::acknowledged(scene.config())) }
         </>
     }
 }

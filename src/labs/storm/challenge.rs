@@ -3,8 +3,8 @@
 use faultline_model::requests::{Recovery, ServiceOutcome, Settings, Trouble};
 use faultline_model::tick::parse_duration;
 
-use super::words;
-use crate::ui::challenges::Condition;
+use super::strings;
+use crate::lab_kit::challenges::Condition;
 
 /// Marks one condition; none that this lab does not know.
 pub fn condition(name: &str, value: &str, settings: &Settings, outcome: &ServiceOutcome) -> Option<Condition> {
@@ -16,21 +16,21 @@ pub fn condition(name: &str, value: &str, settings: &Settings, outcome: &Service
                 Recovery::NeverDown => true,
                 Recovery::StillDown => false,
             };
-            (words::goal_back(value, outcome.recovery), is_met)
+            (strings::goal_back(value, outcome.recovery), is_met)
         }
         "refused_max" => {
             let n = outcome.sum(|slot| slot.n_refused) + outcome.sum(|slot| slot.n_cut_off);
-            (words::goal_refused(value, n), n <= value.parse().ok()?)
+            (strings::goal_refused(value, n), n <= value.parse().ok()?)
         }
-        "load_min" => (words::goal_load(value), settings.asked_per_s >= value.parse().ok()?),
-        "tries_min" => (words::goal_tries(value), settings.n_tries >= value.parse().ok()?),
-        "lasts_max" => (words::goal_lasts(value, settings.trouble_for), settings.trouble_for <= seconds()?),
+        "load_min" => (strings::goal_load(value), settings.asked_per_s >= value.parse().ok()?),
+        "tries_min" => (strings::goal_tries(value), settings.n_tries >= value.parse().ok()?),
+        "lasts_max" => (strings::goal_lasts(value, settings.trouble_for), settings.trouble_for <= seconds()?),
         "stopped_min" => {
             let is_stopped = settings.trouble == Trouble::Stopped && settings.trouble_end() < settings.end;
-            (words::goal_stopped(value), is_stopped && settings.trouble_for >= seconds()?)
+            (strings::goal_stopped(value), is_stopped && settings.trouble_for >= seconds()?)
         }
-        "capacity_max" => (words::goal_capacity(value), settings.capacity_per_s <= value.parse().ok()?),
-        "down" => (words::GOAL_DOWN.to_owned(), outcome.recovery == Recovery::StillDown),
+        "capacity_max" => (strings::goal_capacity(value), settings.capacity_per_s <= value.parse().ok()?),
+        "down" => (strings::GOAL_DOWN.to_owned(), outcome.recovery == Recovery::StillDown),
         _ => return None,
     };
     Some(Condition { words, is_met })

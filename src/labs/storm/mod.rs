@@ -4,22 +4,22 @@
 //! what is drawn at a moment, `words` what it comes to. `challenge` marks goals, and `cures` tries what else helps.
 //! The rest is Yew: the `drawing`, the `view` of the page, and what is fetched later, `below`.
 
-mod below;
 mod challenge;
-mod cures;
-mod drawing;
-mod picture;
+mod mitigations;
 mod run;
 mod settings;
+mod strings;
+mod svg;
+mod tabs;
 mod view;
-mod words;
+mod view_model;
 
 use super::{Exhibit, PictureQuery, Report};
 use crate::content::{self, Lab};
-use crate::kit::film_stage;
-use crate::kit::later::later;
-use crate::kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::setting::{Config, lockable, n_lockable};
+use crate::lab_kit::timeline_page;
 use crate::labs::{self, Knob};
+use crate::ui::lazy::later;
 use settings::StormConfig;
 use yew::{Html, html};
 
@@ -51,14 +51,14 @@ fn still(shown: &PictureQuery) -> Html {
 /// What can be hidden: the parts of the page by their class, each with its heading.
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
-    ("beside", film_stage::SETTINGS),
-    ("cures", words::CURES),
-    ("crowd", words::CROWD),
-    ("results", film_stage::RESULTS),
-    ("log-panel", film_stage::LOG),
-    ("callers", words::CALLERS),
-    ("service", words::SERVICE),
-    ("trouble-settings", words::OUTAGE_TITLE),
+    ("beside", timeline_page::SETTINGS),
+    ("cures", strings::CURES),
+    ("crowd", strings::CROWD),
+    ("results", timeline_page::RESULTS),
+    ("log-panel", timeline_page::LOG),
+    ("callers", strings::CALLERS),
+    ("service", strings::SERVICE),
+    ("trouble-settings", strings::OUTAGE_TITLE),
     labs::PREDICTIONS,
     labs::CHALLENGES,
     labs::TAKE,
@@ -67,5 +67,5 @@ const PARTS: &[Knob] = &[
 fn report(query: &str) -> Report {
     let (config, notes) = StormConfig::from_query(query);
     let outcome = run::outcome(&config.run);
-    Report { text: words::report(&config.run, &outcome), fingerprint: outcome.fingerprint(), notes }
+    Report { text: strings::report(&config.run, &outcome), fingerprint: outcome.fingerprint(), notes }
 }

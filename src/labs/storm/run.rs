@@ -7,9 +7,9 @@ use faultline_model::job;
 use faultline_model::requests::{ServiceJob, ServiceOutcome, Settings};
 use faultline_model::tick::Tick;
 
-use crate::kit::newest::Newest;
-use crate::ui::diary;
-use crate::ui::film::Film;
+use crate::lab_kit::last_result::Newest;
+use crate::viz::playback::event_list;
+use crate::viz::playback::trace_index::Film;
 
 thread_local! {
     static NEWEST: Newest<Settings, ServiceOutcome> = const { Newest::none() };
@@ -28,5 +28,5 @@ pub fn film(outcome: &ServiceOutcome, end: Tick) -> Rc<Film> {
         let place = stops.partition_point(|(at, _)| *at <= event.at);
         stops.insert(place, (event.at, event.what.to_string()));
     }
-    diary::film(stops, outcome.fingerprint(), end)
+    event_list::film(stops, outcome.fingerprint(), end)
 }

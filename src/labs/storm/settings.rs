@@ -3,12 +3,12 @@
 use faultline_model::requests::{Breaker, Order, Pause, Settings, Trouble};
 use faultline_model::tick::Tick;
 
-use super::words;
-use crate::kit::numbers::{Number, Numbers, Piece, TIMEOUTS_MS, WORKS_MS, of_ms, to_ms};
-use crate::kit::setting::{
+use super::strings;
+use crate::lab_kit::service_inputs::{Number, Numbers, Piece, TIMEOUTS_MS, WORKS_MS, of_ms, to_ms};
+use crate::lab_kit::setting::{
     Choice, Config, Control, Count, FIELD, Place, Seed, Setting, Switch, Text, Value, Whole, keeps_trace, place, row,
 };
-use crate::values::{Choices, parse_span};
+use crate::platform::query_values::{Choices, parse_span};
 
 /// The most callers a second, and the most that the servers can answer unless the work of a request says it.
 const PER_S_MAX: u32 = 2_000;
@@ -87,7 +87,7 @@ impl StormConfig {
     fn set_work(&mut self, work: Option<Tick>) {
         self.work = work;
         self.run.capacity_per_s = match work {
-            Some(work) => words::service(&self.run, work).capacity_of_run(),
+            Some(work) => strings::service(&self.run, work).capacity_of_run(),
             None => Settings::DEFAULT.capacity_per_s,
         };
     }
@@ -153,7 +153,7 @@ const NUMBERS: Numbers<StormConfig> = Numbers {
         of.run.n_servers = servers.clamp(1, SERVERS_MAX.into()) as u8;
         of.set_work(Some(WORK_FIRST));
     },
-    result: |of| words::follows(&of.run, of.work.unwrap_or(WORK_FIRST)),
+    result: |of| strings::follows(&of.run, of.work.unwrap_or(WORK_FIRST)),
     instead_of: &["load"],
     with: &["budget"],
 };
@@ -161,42 +161,54 @@ const NUMBERS: Numbers<StormConfig> = Numbers {
 impl Config for StormConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("load", words::LOAD, &Whole { place: place!(run.asked_per_s), min: 1, max: PER_S_MAX, stops: LOADS }),
-        row("random", words::RANDOM, &Switch { place: place!(run.is_random), is_inverted: false }),
+        row("load", strings::LOAD, &Whole { place: place!(run.asked_per_s), min: 1, max: PER_S_MAX, stops: LOADS }),
+        row("random", strings::RANDOM, &Switch { place: place!(run.is_random), is_inverted: false }),
         row(
             "timeout",
-            words::TIMEOUT,
+            strings::TIMEOUT,
             &Seconds { place: place!(run.timeout), min: of_ms(TIMEOUTS_MS[0]), max_s: 30, is_typed: true },
         ),
-        row("tries", words::TRIES, &Count { place: place!(run.n_tries), min: 1, max: |_| TRIES_MAX }),
-        row("pause", words::PAUSE, &Choice { place: place!(run.pause), choices: PAUSES, name: words::pause }),
+        row("tries", strings::TRIES, &Count { place: place!(run.n_tries), min: 1, max: |_| TRIES_MAX }),
+        row("pause", strings::PAUSE, &Choice { place: place!(run.pause), choices: PAUSES, name: strings::pause }),
         row(
             "budget",
-            words::BUDGET,
-            &Choice { place: place!(run.budget_percent), choices: BUDGETS, name: words::budget },
+            strings::BUDGET,
+            &Choice { place: place!(run.budget_percent), choices: BUDGETS, name: strings::budget },
         )
-        .hint(words::BUDGET_HINT),
-        row("queue", words::QUEUE, &Choice { place: place!(run.queue_max), choices: QUEUES, name: words::queue }),
-        row("order", words::ORDER, &Choice { place: place!(run.order), choices: ORDERS, name: words::order }),
-        row("forget", words::FORGET, &Switch { place: place!(run.drops_expired), is_inverted: false }),
-        row("breaker", words::BREAKER, &Choice { place: place!(run.breaker), choices: BREAKERS, name: words::breaker }),
-        row("capacity", words::CAPACITY, &Whole { place: CAPACITY, min: 1, max: PER_S_MAX, stops: CAPACITIES }),
-        row("servers", words::SERVERS, &Count { place: SERVERS, min: 1, max: |_| SERVERS_MAX }),
-        row("work", words::WORK, &Text { place: WORK, parse: parse_work, show: show_work, control: FIELD }),
-        row("vary", words::VARY, &Switch { place: place!(run.is_work_random), is_inverted: false }),
-        row("trouble", words::TROUBLE, &Choice { place: place!(run.trouble), choices: TROUBLES, name: words::trouble }),
+        .hint(strings::BUDGET_HINT),
+        row("queue", strings::QUEUE, &Choice { place: place!(run.queue_max), choices: QUEUES, name: strings::queue }),
+        row("order", strings::ORDER, &Choice { place: place!(run.order), choices: ORDERS, name: strings::order }),
+        row("forget", strings::FORGET, &Switch { place: place!(run.drops_expired), is_inverted: false }),
+        row(
+            "breaker",
+            strings::BREAKER,
+            &Choice { place: place!(run.breaker), choices: BREAKERS, name: strings::breaker },
+        ),
+        row("capacity", strings::CAPACITY, &Whole { place: CAPACITY, min: 1, max: PER_S_MAX, stops: CAPACITIES }),
+        row("servers", strings::SERVERS, &Count { place: SERVERS, min: 1, max: |_| SERVERS_MAX }),
+        row("work", strings::WORK, &Text { place: WORK, parse: parse_work, show: show_work, control: FIELD }),
+        row("vary", strings::VARY, &Switch { place: place!(run.is_work_random), is_inverted: false }),
+        row(
+            "trouble",
+            strings::TROUBLE,
+            &Choice { place: place!(run.trouble), choices: TROUBLES, name: strings::trouble },
+        ),
         row(
             "for",
-            words::LASTS,
+            strings::LASTS,
             &Seconds { place: place!(run.trouble_for), min: Tick::ZERO, max_s: 60, is_typed: false },
         ),
         row(
             "from",
-            words::BEGINS,
+            strings::BEGINS,
             &Seconds { place: place!(run.trouble_at), min: Tick::ZERO, max_s: 60, is_typed: false },
         ),
-        row("run", words::RUN, &Seconds { place: place!(run.end), min: Tick(10_000_000), max_s: 900, is_typed: false }),
-        row("seed", words::SEED, &Seed { place: place!(run.seed) }),
+        row(
+            "run",
+            strings::RUN,
+            &Seconds { place: place!(run.end), min: Tick(10_000_000), max_s: 900, is_typed: false },
+        ),
+        row("seed", strings::SEED, &Seed { place: place!(run.seed) }),
         row("at", "", &Seconds { place: AT, min: Tick::ZERO, max_s: 900, is_typed: false }),
     ];
 
@@ -234,7 +246,7 @@ impl Value<StormConfig> for Seconds {
     }
 
     fn write(&self, config: &StormConfig) -> String {
-        words::seconds((self.place.get)(config))
+        strings::seconds((self.place.get)(config))
     }
 
     fn control(&self, _: &StormConfig) -> Control {
@@ -248,7 +260,7 @@ impl Value<StormConfig> for Seconds {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::session::testing;
+    use crate::lab_kit::session::testing;
     use expect_test::expect;
     use proptest::prelude::*;
 

@@ -5,26 +5,26 @@ use std::rc::Rc;
 use faultline_model::requests::{ServiceJob, ServiceOutcome, Settings};
 use yew::prelude::*;
 
-use super::below::{self, StormVisit};
-use super::drawing::Drawing;
 use super::run::{film, outcome};
 use super::settings::{AT, StormConfig};
-use super::words;
-use crate::kit::film_stage::{FilmParts, Plan, use_stage};
-use crate::kit::later::{later, use_later};
-use crate::kit::session::{Session, use_session};
-use crate::ui::film::Film;
-use crate::ui::narrow::{Room, use_room};
-use crate::work::{self, use_work};
+use super::strings;
+use super::svg::Drawing;
+use super::tabs::{self, StormVisit};
+use crate::lab_kit::session::{Session, use_session};
+use crate::lab_kit::timeline_page::{FilmParts, Plan, use_stage};
+use crate::platform::jobs::{self, use_work};
+use crate::ui::lazy::{later, use_later};
+use crate::ui::viewport::{Room, use_room};
+use crate::viz::playback::trace_index::Film;
 
 static PLAN: Plan<StormConfig> =
-    Plan { class: "simulated storm", at: AT, chosen: &["queue", "load"], on_end: below::CURES_DRAWER };
+    Plan { class: "simulated storm", at: AT, chosen: &["queue", "load"], on_end: tabs::CURES_DRAWER };
 
-const WORK: work::Words =
-    work::Words { doing: words::DOING, stopped: words::STOPPED, stop: words::STOP, go_on: words::GO_ON };
+const WORK: jobs::Words =
+    jobs::Words { doing: strings::DOING, stopped: strings::STOPPED, stop: strings::STOP, go_on: strings::GO_ON };
 
-later! { static PROMISES: StormVisit = storm_below::storm_promises(below::promises); }
-later! { static DRAWERS: StormVisit = storm_below::storm_drawers(below::drawers); }
+later! { static PROMISES: StormVisit = storm_below::storm_promises(tabs::promises); }
+later! { static DRAWERS: StormVisit = storm_below::storm_drawers(tabs::drawers); }
 
 /// The lab: its settings, and the run that is worked out for them.
 #[component]
@@ -37,7 +37,7 @@ pub fn StormLab() -> Html {
     let made = work.output.as_ref().map(|made| Rc::as_ptr(&made.1) as usize);
     let shown =
         use_memo((made, room.is_narrow), |_| work.output.as_deref().map(|made| Rc::new(DrawnStorm::of(made, room))));
-    let progress = work::bar(&work.progress, &WORK);
+    let progress = jobs::bar(&work.progress, &WORK);
     match &*shown {
         Some(shown) => html! { <Page {session} shown={shown.clone()} {progress} is_settled={work.is_settled} /> },
         None => html! { <div class="simulated storm">{ progress }</div> },
@@ -60,8 +60,8 @@ fn Page(PageProps { session, shown, progress, is_settled }: &PageProps) -> Html 
     let stage = use_stage(session, &shown.film, &PLAN);
     let playhead = &stage.playhead;
     // Before that, nobody can know whether the service comes back.
-    let judged_at = (shown.settings.trouble_end() + words::SOON).min(shown.settings.end);
-    let run = below::StormRun { session: session.clone(), settings: shown.settings, outcome: shown.outcome.clone() };
+    let judged_at = (shown.settings.trouble_end() + strings::SOON).min(shown.settings.end);
+    let run = tabs::StormRun { session: session.clone(), settings: shown.settings, outcome: shown.outcome.clone() };
     let visit = StormVisit { run, stage: stage.clone() };
     let parts = FilmParts {
         picture: shown.drawing.at(playhead.at, Some(playhead)),

@@ -10,10 +10,10 @@ use gloo::events::EventListener;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use crate::browser;
-use crate::link::shortened;
-use crate::own_decks::{DecksHandle, Draft, Edit, OwnDeck, texts_of};
-use crate::ui::panel::{button, hint, message, nothing};
+use crate::platform::browser;
+use crate::platform::query::shortened;
+use crate::study::decks::{DecksHandle, Draft, Edit, OwnDeck, texts_of};
+use crate::ui::widgets::{button, hint, message, nothing};
 
 /// So many cards are shown at first, and so many more each time: two thousand would make a phone wait.
 const N_SHOWN: usize = 50;

@@ -2,30 +2,32 @@
 //! cards of the site.
 
 mod editor;
-mod taking;
+mod import;
 
 use yew::prelude::*;
 
-use crate::browser::{self, storage::StorageError};
 use crate::content::{self, Pack};
-use crate::files::{self, Reading};
-use crate::link;
-use crate::loading::{Loading, use_loading};
-use crate::own_decks::{DecksHandle, OwnDeck, Status, csv, deck_of, toml, use_deck_keeper};
-use crate::route::Route;
-use crate::site::Link;
+use crate::platform::browser;
+use crate::platform::browser::storage::StorageError;
+use crate::platform::file_import::{self, Reading};
+use crate::platform::loader::{Loading, use_loading};
+use crate::platform::navigation::Link;
+use crate::platform::query;
+use crate::platform::route::Route;
+use crate::study::decks::import::toml;
+use crate::study::decks::{DecksHandle, OwnDeck, Status, csv, deck_of, use_deck_keeper};
+use crate::ui::format::grouped;
 use crate::ui::notice::notice;
-use crate::ui::number::grouped;
-use crate::ui::panel::{button, nothing, once_running, select};
 use crate::ui::table::{head, row, table};
+use crate::ui::widgets::{button, nothing, once_running, select};
 use editor::DeckEditor;
-use taking::{Opened, Source, account, open, opening};
+use import::{Opened, Source, account, open, opening};
 
 const TOML_KIND: &str = "application/toml";
 const CSV_KIND: &str = "text/csv";
 /// A deck to write one's own over, with a card of each kind.
-const TEMPLATE_TOML: &str = include_str!("../../own_decks/template.toml");
-const TEMPLATE_CSV: &str = include_str!("../../own_decks/template.csv");
+const TEMPLATE_TOML: &str = include_str!("../../study/decks/template.toml");
+const TEMPLATE_CSV: &str = include_str!("../../study/decks/template.csv");
 
 /// What is being done to one of the decks.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -55,7 +57,7 @@ pub fn DecksPage() -> Html {
             }
         })
     };
-    files::use_readers_ahead();
+    file_import::use_readers_ahead();
     let on_over = Callback::from(|event: DragEvent| event.prevent_default());
     html! {
         <div class="page decks" ondragover={on_over} ondrop={on_drop}>
@@ -148,11 +150,11 @@ fn actions(deck: &OwnDeck, decks: &DecksHandle, turn: &UseStateHandle<Turn>) -> 
             turn.set(if is_doomed { Turn::None } else { Turn::Removing(id.clone()) });
         })
     };
-    let query = |key: &str| link::write(&[(key, deck.topic())]);
+    let query = |key: &str| query::write(&[(key, deck.topic())]);
     html! {
         <p class="transfer">
             <Link to={Route::Study} query={query("topic")}>{ "Study" }</Link>
-            <Link to={Route::Cards} query={link::write(&[("deck", deck.id.clone())])}>{ "All its cards" }</Link>
+            <Link to={Route::Cards} query={query::write(&[("deck", deck.id.clone())])}>{ "All its cards" }</Link>
             <Link to={Route::Exam} query={query("topics")}>{ "Exam" }</Link>
             <Link to={Route::Teachers} query={query("topics")}>{ "Anki, Moodle, paper" }</Link>
             { button("Edit", on_edit) }
@@ -236,12 +238,12 @@ fn templates(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::own_decks;
+    use crate::study::decks;
 
     #[test]
     fn the_templates_are_decks_without_a_fault() {
         for (name, text) in [("deck.toml", TEMPLATE_TOML), ("deck.csv", TEMPLATE_CSV)] {
-            let read = own_decks::read(name, text, Reading::default()).expect("it is clear");
+            let read = decks::read(name, text, Reading::default()).expect("it is clear");
             assert_eq!(read.faults, [], "{name}");
             assert!(read.cards.len() >= 3, "{name}");
         }

@@ -4,28 +4,28 @@
 //! the door of an exam that somebody else has set, the desk with a question, or the report. An exam of another link
 //! that is under way is not lost by opening a link.
 
-mod desk;
-mod door;
-mod keeper;
+mod in_progress;
+mod landing;
 mod report;
-mod start;
+mod setup;
+mod storage;
 
 use std::rc::Rc;
 
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
-use self::keeper::{SittingHandle, use_sitting};
-use self::start::Start;
-use crate::browser;
+use self::setup::Start;
+use self::storage::{SittingHandle, use_sitting};
 use crate::content::Pack;
-use crate::embed;
-use crate::exam::{Blueprint, Paper, Report, Said};
-use crate::loading::use_loading;
-use crate::own_decks::{Status, use_deck_keeper};
-use crate::pages::linked::use_linked;
-use crate::site::{Site, use_site};
-use crate::store::{self, use_progress};
+use crate::pages::query_state::use_linked;
+use crate::platform::browser;
+use crate::platform::embed;
+use crate::platform::loader::use_loading;
+use crate::platform::navigation::{Site, use_site};
+use crate::study::decks::{Status, use_deck_keeper};
+use crate::study::exam::{Blueprint, Paper, Report, Said};
+use crate::study::progress::{self, use_progress};
 
 /// The page.
 #[component]
@@ -60,14 +60,14 @@ pub fn ExamPage() -> Html {
                         let start = Start { site, blueprint, newest, known, sitting: sitting.clone(), paper };
                         let notes = if is_read { &*notes } else { &[] };
                         match *is_set {
-                            true => door::door(&start, notes, loading.view(), is_set.setter()),
+                            true => landing::door(&start, notes, loading.view(), is_set.setter()),
                             false => start.view(notes, loading.view()),
                         }
                     }
                     Some((present, paper)) if present.handed_in.is_some() => {
                         report::report(&site, &blueprint, &Report::new(&blueprint, paper, present), &sitting)
                     }
-                    Some((present, paper)) => desk::desk(&blueprint, paper, present, &sitting),
+                    Some((present, paper)) => in_progress::desk(&blueprint, paper, present, &sitting),
                 }
             }
         </div>
@@ -97,7 +97,7 @@ fn use_drawn_seed(is_named: bool) -> Option<u64> {
 fn use_reviews(blueprint: &Blueprint, paper: &Rc<Option<Paper>>, sitting: &SittingHandle) {
     let handle = use_progress();
     let handed_in = sitting.present.as_ref().as_ref().and_then(|sitting| sitting.handed_in);
-    let is_read = *handle.status != store::Status::Unread;
+    let is_read = *handle.status != progress::Status::Unread;
     let (blueprint, present) = (blueprint.clone(), sitting.present.clone());
     use_effect_with((handed_in, paper.clone(), is_read), move |(handed_in, paper, is_read)| {
         if let (true, Some(_), Some(paper), Some(sitting)) = (*is_read, handed_in, &**paper, &*present) {

@@ -4,19 +4,19 @@ use wasm_bindgen::JsCast;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use super::desk::shown_answer;
-use super::keeper::SittingHandle;
-use super::start::exam_link;
-use crate::browser;
+use super::in_progress::shown_answer;
+use super::setup::exam_link;
+use super::storage::SittingHandle;
 use crate::content::note_on;
-use crate::exam::class::NAME;
-use crate::exam::{Blueprint, Item, Mark, Report};
-use crate::route::Route;
-use crate::site::Site;
+use crate::platform::browser;
+use crate::platform::navigation::Site;
+use crate::platform::route::Route;
+use crate::study::exam::class_results::NAME;
+use crate::study::exam::{Blueprint, Item, Mark, Report};
 use crate::ui::evidence_link::evidence_link;
-use crate::ui::panel::{hint, nothing, once_running};
 use crate::ui::rich_text::definition;
 use crate::ui::table::{head, row, table};
+use crate::ui::widgets::{hint, nothing, once_running};
 
 /// The field for the student's name.
 const NAME_FIELD: &str = "exam-name";

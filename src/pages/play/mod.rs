@@ -12,20 +12,20 @@ use web_sys::{Blob, HtmlInputElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::browser;
-use crate::link::Fields;
-use crate::loading::text_at;
-use crate::route::{GIVEN_RUN, Route};
-use crate::site::{Link, use_site};
-use crate::ui::cluster::{Cluster, cluster};
-use crate::ui::desk::Desk;
-use crate::ui::event_log::event_log;
-use crate::ui::film::Film;
-use crate::ui::narrow::use_room;
+use crate::platform::browser;
+use crate::platform::loader::text_at;
+use crate::platform::navigation::{Link, use_site};
+use crate::platform::query::Fields;
+use crate::platform::route::{GIVEN_RUN, Route};
 use crate::ui::notice::link_notes;
-use crate::ui::panel::{changing, fault, nothing};
-use crate::ui::play::use_playhead;
-use crate::ui::timeline::{caption, timeline};
+use crate::ui::viewport::use_room;
+use crate::ui::widgets::{changing, fault, nothing};
+use crate::viz::cluster::controls::Desk;
+use crate::viz::cluster::{Cluster, cluster};
+use crate::viz::event_log::event_log;
+use crate::viz::playback::controls::{caption, timeline};
+use crate::viz::playback::trace_index::Film;
+use crate::viz::playback::use_playhead;
 
 /// A stale read, as a program of the reader's would have recorded it.
 const EXAMPLE: &str = include_str!("example.run");

@@ -1,9 +1,9 @@
 //! What can be found, and the order in which it is: what has most of the words, the lab that shows it first.
 
-use super::words::{is_telling, n_slips, stem, stems_of, words_of};
+use super::stemming::{is_telling, n_slips, stem, stems_of, words_of};
 use crate::content::{self, Line, Term, plain};
 use crate::pages::cards;
-use crate::route::{Route, term_query};
+use crate::platform::route::{Route, term_query};
 
 /// One thing that can be found.
 pub struct Entry {

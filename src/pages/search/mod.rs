@@ -4,17 +4,17 @@
 //! glossary and with their topics. They are fetched when the page stands.
 
 mod index;
-mod words;
+mod stemming;
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use self::index::{Found, Index};
 use crate::content::Pack;
-use crate::link::{self, Fields};
-use crate::loading::use_loading;
-use crate::site::{Link, use_site};
-use crate::ui::panel::nothing;
+use crate::platform::loader::use_loading;
+use crate::platform::navigation::{Link, use_site};
+use crate::platform::query::{self, Fields};
+use crate::ui::widgets::nothing;
 
 /// The search page.
 #[component]
@@ -29,7 +29,7 @@ pub fn Search() -> Html {
         let site = site.clone();
         Callback::from(move |event: InputEvent| {
             let field: HtmlInputElement = event.target_unchecked_into();
-            let query = if field.value().is_empty() { String::new() } else { link::write(&[("q", field.value())]) };
+            let query = if field.value().is_empty() { String::new() } else { query::write(&[("q", field.value())]) };
             site.write_query.emit(query);
         })
     };
@@ -62,7 +62,7 @@ pub fn Search() -> Html {
 /// How many entries there are, and what was looked for if that is not what was typed.
 fn hits_sentence(found: &Found, typed: &str) -> String {
     let count = match found.entries.len() {
-        0 => return format!("Nothing is called or mentions “{}”. Try a shorter word.", link::shortened(typed)),
+        0 => return format!("Nothing is called or mentions “{}”. Try a shorter word.", query::shortened(typed)),
         1 => "1 entry".to_owned(),
         n => format!("{n} entries"),
     };

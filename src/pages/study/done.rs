@@ -7,16 +7,16 @@ use std::rc::Rc;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
-use crate::browser;
 use crate::content::{self, Pack};
-use crate::loading::use_loading;
-use crate::route::Route;
-use crate::site::Link;
-use crate::store::Progress;
-use crate::study::minutes;
-use crate::ui::face::{Mood, face};
-use crate::ui::number::counted;
-use crate::ui::question::when;
+use crate::platform::browser;
+use crate::platform::loader::use_loading;
+use crate::platform::navigation::Link;
+use crate::platform::route::Route;
+use crate::study::progress::Progress;
+use crate::study::scheduler::minutes;
+use crate::ui::flashcard::when;
+use crate::ui::format::counted;
+use crate::viz::avatar::{Mood, face};
 
 /// After how many milliseconds the layers move, and after how many more Ana and Ben are glad.
 const MEET_MS: [u32; 2] = [600, 1_300];

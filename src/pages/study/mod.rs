@@ -4,28 +4,28 @@
 //! and which reviews it could take back. The link names a topic (`?topic=quorums`) if not all are meant.
 
 mod done;
-mod first;
+mod onboarding;
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
 use self::done::Done;
-use self::first::{First, is_first_visit};
+use self::onboarding::{First, is_first_visit};
 use super::due::schedule;
-use crate::browser;
 use crate::content::{self, Pack, Topic};
-use crate::embed;
-use crate::link::{self, Fields, Note};
-use crate::loading::{Loading, use_loading};
-use crate::own_decks::{self, use_deck_keeper};
-use crate::route::Route;
-use crate::site::{Link, Site, use_site};
-use crate::store::{How, Progress, ProgressHandle, Review, Status, use_progress};
-use crate::study::{Day, Moment, Plan};
+use crate::platform::browser;
+use crate::platform::embed;
+use crate::platform::loader::{Loading, use_loading};
+use crate::platform::navigation::{Link, Site, use_site};
+use crate::platform::query::{self, Fields, Note};
+use crate::platform::route::Route;
+use crate::study::decks::{self, use_deck_keeper};
+use crate::study::progress::{How, Progress, ProgressHandle, Review, Status, use_progress};
+use crate::study::scheduler::{Day, Moment, Plan};
+use crate::ui::flashcard::Question;
 use crate::ui::notice::link_notes;
-use crate::ui::panel::{nothing, select, tool};
-use crate::ui::question::Question;
+use crate::ui::widgets::{nothing, select, tool};
 
 /// What is asked.
 #[derive(Clone)]
@@ -56,7 +56,7 @@ pub fn Study() -> Html {
     let decks = use_deck_keeper();
     let known = Rc::new(decks.all_topics());
     let (topic, notes) = asked_topic(&site.location.query, &known);
-    let is_read = decks.status != own_decks::Status::Unread;
+    let is_read = decks.status != decks::Status::Unread;
     let notes = if is_read { notes } else { Vec::new() };
     let desk = Desk { handle: use_progress(), turn: use_state(|| None), topic, known: known.clone() };
     {
@@ -148,7 +148,7 @@ fn choose_topic(site: &Site, topic: Option<&'static Topic>, known: &[&'static To
     let options = all.chain(known.iter().map(|topic| (topic.id.to_owned(), topic.title.to_owned())));
     let write_query = site.write_query.clone();
     let on_select = Callback::from(move |id: String| {
-        write_query.emit(if id.is_empty() { String::new() } else { link::write(&[("topic", id)]) });
+        write_query.emit(if id.is_empty() { String::new() } else { query::write(&[("topic", id)]) });
     });
     select("Topic", options.collect(), topic.map_or("", |topic| topic.id), on_select)
 }

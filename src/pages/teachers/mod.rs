@@ -1,31 +1,31 @@
 //! For teachers: a selection of cards as a file for Anki, Moodle and others, or as a sheet to print. The link carries
 //! the selection.
 
-mod halls;
-mod picking;
+mod card_picker;
+mod lecture_list;
 mod selection;
 
 use yew::prelude::*;
 
-use super::linked::use_linked;
-use super::packages::{one_file, packages};
-use super::topic_boxes::{checkbox, topic_boxes};
-use crate::browser;
+use super::downloads::{one_file, packages};
+use super::query_state::use_linked;
+use super::topic_checkboxes::{checkbox, topic_boxes};
 use crate::content::{Card, Inline, Pack, Topic};
-use crate::export::{self, Export, Format};
-use crate::link::QUERY_MAX;
-use crate::loading::{Loading, use_loading};
-use crate::own_decks::{Status, use_deck_keeper};
-use crate::practice::Asked;
-use crate::route::Route;
-use crate::site::{Link, use_site};
-use crate::ui::choices::shuffled;
+use crate::platform::browser;
+use crate::platform::loader::{Loading, use_loading};
+use crate::platform::navigation::{Link, use_site};
+use crate::platform::query::QUERY_MAX;
+use crate::platform::query_values::choice_word;
+use crate::platform::route::Route;
+use crate::study::decks::{Status, use_deck_keeper};
+use crate::study::export::{self, Export, Format};
+use crate::study::practice::Asked;
+use crate::study::shuffle::shuffled;
+use crate::ui::format::counted;
 use crate::ui::notice::link_notes;
-use crate::ui::number::counted;
-use crate::ui::panel::{once_running, select};
 use crate::ui::rich_text::definition;
-use crate::values::choice_word;
-use picking::Picker;
+use crate::ui::widgets::{once_running, select};
+use card_picker::Picker;
 use selection::{Entry, KINDS, Kinds, Selection};
 
 /// What each file does, for who has not seen one.
@@ -125,7 +125,7 @@ fn week() -> Html {
                 { "Choose a lab below. Its story fills the screen, the hall raises hands for A, B or C, and the run answers. The \
                    keys of a remote lead on and back. Every lab also has a button “Present”: for each of its questions and \
                    challenges, and under “Share” for a run that you have prepared. The address then leads to that screen." }
-                { halls::halls() }
+                { lecture_list::halls() }
             </dd>
             <dt>{ "Set as homework" }</dt>
             <dd>

@@ -9,10 +9,10 @@
 //! whole.
 
 use crate::content::{self, Card, Pack, Topic};
-use crate::exam::{take_topics, topics_pair};
-use crate::link::{self, Fields, Note, shortened};
-use crate::pages::topic_boxes::toggled;
-use crate::values::{Choices, choice_word, take_choice};
+use crate::pages::topic_checkboxes::toggled;
+use crate::platform::query::{self, Fields, Note, shortened};
+use crate::platform::query_values::{Choices, choice_word, take_choice};
+use crate::study::exam::{take_topics, topics_pair};
 
 /// Which cards of a topic are taken.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -70,7 +70,7 @@ impl Selection {
         if self.has_answers {
             pairs.push(("answers", "yes".to_owned()));
         }
-        link::write(&pairs)
+        query::write(&pairs)
     }
 
     /// The topics that it has cards of, in their order.

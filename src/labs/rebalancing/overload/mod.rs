@@ -8,12 +8,12 @@ use yew::prelude::*;
 
 use self::lanes::{LANE, LEFT, Mark, State, foot};
 use super::settings::RebalancingConfig;
-use super::words::overload as words;
-use crate::kit::fields::{field, fields};
-use crate::kit::session::Session;
-use crate::ui::chart::{Axis, Chart, Series, chart};
-use crate::ui::panel::{hint, panel, status};
+use super::strings::overload as words;
+use crate::lab_kit::controls::{field, fields};
+use crate::lab_kit::session::Session;
 use crate::ui::table::{head, row, table};
+use crate::ui::widgets::{hint, panel, status};
+use crate::viz::chart::{Axis, Chart, Series, chart};
 
 /// How many events are listed.
 const EVENTS_MAX: usize = 60;

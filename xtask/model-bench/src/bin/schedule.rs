@@ -4,8 +4,8 @@ use std::fmt::Write;
 use std::hint::black_box;
 use std::sync::OnceLock;
 
-use faultline::store::Progress;
-use faultline::study::{Moment, Schedule};
+use faultline::study::progress::Progress;
+use faultline::study::scheduler::{Moment, Schedule};
 
 const N_CARDS: u64 = 2_000;
 const N_REVIEWS: u64 = 20;

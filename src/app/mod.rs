@@ -1,0 +1,279 @@
+//! The frame around every page: skip link, header, the page, footer; and the router.
+//!
+//! The router is our own and small, because the usual one panics on some fragments and wants a base path known at build
+//! time. The same component renders in the browser and, natively, into the site's HTML files.
+
+pub mod chunks;
+pub(crate) mod route_deps;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod start;
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use gloo::events::EventListener;
+use gloo::timers::callback::Timeout;
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+use crate::app::route_deps::{Needs, use_next, use_page};
+use crate::platform::browser;
+use crate::platform::embed;
+use crate::platform::loader::Loading;
+use crate::platform::navigation::{Arrival, Link, Location, Root, Site, current_location, use_site};
+use crate::platform::route::Route;
+use crate::ui::search_box::search_box;
+use crate::ui::theme::use_theme_choice;
+
+#[derive(Properties, PartialEq)]
+pub struct AppProps {
+    pub root: Root,
+    /// The page to start with.
+    pub location: Location,
+}
+
+/// How long the page that is left stays while the next one is fetched, in milliseconds. Most pages are there by then,
+/// so nothing flickers; the others say that they are being fetched.
+const PATIENCE_MS: u32 = 300;
+
+/// The root element has it from a press of a link until another page is on screen; the style sheet looks at it.
+const MOVING: &str = "data-moving";
+/// How long a page rests after scrolling before its place is remembered, in milliseconds.
+const SCROLL_REST_MS: u32 = 200;
+
+/// The whole application.
+#[component]
+pub fn App(props: &AppProps) -> Html {
+    let site = use_router(props);
+    let theme = use_theme_choice();
+    let header = header(&site, theme);
+    html! {
+        <ContextProvider<Site> context={site.clone()}>
+            <a class="skip" href="#main" onclick={Callback::from(skip_to_main)}>{ "Skip to the content" }</a>
+            { header }
+            <main id="main" tabindex="-1"><Page route={site.location.route.clone()} /></main>
+            { footer() }
+        </ContextProvider<Site>>
+    }
+}
+
+/// A fragment link would enter the history and, on some hosts, reload the page: the focus is all that should move.
+fn skip_to_main(event: MouseEvent) {
+    event.prevent_default();
+    browser::focus("#main");
+    browser::scroll_to("main");
+}
+
+/// The visitor's place, and how many moves led there.
+#[derive(Clone, PartialEq)]
+struct Place {
+    location: Location,
+    arrival: Arrival,
+    n_moves: u32,
+}
+
+/// Counts the moves, apart from the place: callbacks can be older than the last rendering.
+#[derive(Default)]
+struct Moves {
+    asked: Cell<u32>,
+    /// The last of them whose page is on screen.
+    landed: Cell<u32>,
+}
+
+impl Moves {
+    /// Whether another page than the one on screen was asked for.
+    fn is_under_way(&self) -> bool {
+        self.asked != self.landed
+    }
+}
+
+#[hook]
+fn use_router(props: &AppProps) -> Site {
+    let place = use_state(|| Place { location: props.location.clone(), arrival: Arrival::Here, n_moves: 0 });
+    let moves = use_memo((), |()| Moves::default());
+    let root = props.root.clone();
+    let arrive = {
+        let (setter, moves) = (place.setter(), moves.clone());
+        move |location: Location, arrival: Arrival| arrive(&setter, &moves, location, arrival)
+    };
+    let go_by = |arrival: Arrival| {
+        let (arrive, moves, root) = (arrive.clone(), moves.clone(), root.clone());
+        move |location: Location| {
+            let address = embed::kept_in(root.address(&location.route, &location.query));
+            if browser::address().is_none_or(|(path, query)| format!("{path}{query}") != address) {
+                if !moves.is_under_way() {
+                    browser::remember_scroll();
+                }
+                browser::push_address(&address);
+            }
+            arrive(location, arrival);
+        }
+    };
+    let (follow, change) = (go_by(Arrival::Link), go_by(Arrival::Here));
+    let go = use_memo((), move |()| Callback::from(follow));
+    let go_here = use_memo((), move |()| Callback::from(change));
+    let write_query = {
+        let (setter, moves, root) = (place.setter(), moves.clone(), root.clone());
+        use_memo((place.location.route.clone(), place.n_moves), move |(route, n_moves)| {
+            let (route, n_moves) = (route.clone(), *n_moves);
+            Callback::from(move |query: String| {
+                // The address may be that of the next page already.
+                if moves.is_under_way() {
+                    return;
+                }
+                let location = Location { route: route.clone(), query };
+                browser::replace_address(&embed::kept_in(root.address(&location.route, &location.query)));
+                setter.set(Place { location, arrival: Arrival::Here, n_moves });
+            })
+        })
+    };
+    use_history(&root, &moves, arrive);
+    use_effect_with(place.location.route.clone(), |route| browser::set_title(&route.document_title()));
+    use_effect_with((), |()| browser::set_root_attribute("data-app", Some("ready")));
+    Site {
+        root,
+        location: place.location.clone(),
+        arrival: place.arrival,
+        n_moves: place.n_moves,
+        go: (*go).clone(),
+        go_here: (*go_here).clone(),
+        write_query: (*write_query).clone(),
+    }
+}
+
+/// Puts a page on the screen, as soon as it is there or after [`PATIENCE_MS`].
+fn arrive(place: &UseStateSetter<Place>, moves: &Rc<Moves>, location: Location, arrival: Arrival) {
+    let n_moves = moves.asked.get() + 1;
+    moves.asked.set(n_moves);
+    let needs = Needs::of(&location.route);
+    let land = {
+        let (place, moves) = (place.clone(), moves.clone());
+        move || {
+            if moves.asked.get() == n_moves && moves.landed.replace(n_moves) != n_moves {
+                browser::set_root_attribute(MOVING, None);
+                place.set(Place { location: location.clone(), arrival, n_moves });
+            }
+        }
+    };
+    if needs.are_met() {
+        return land();
+    }
+    browser::set_root_attribute(MOVING, Some(""));
+    Timeout::new(PATIENCE_MS, land.clone()).forget();
+    spawn_local(async move {
+        // Where it fails the page itself says so, and offers another attempt.
+        let _ = needs.fetch().await;
+        land();
+    });
+}
+
+/// Follows the browser back and forward, and remembers how far each page is scrolled.
+#[hook]
+fn use_history(root: &Root, moves: &Rc<Moves>, arrive: impl Fn(Location, Arrival) + 'static) {
+    let (root, moves) = (root.clone(), moves.clone());
+    use_effect_with((), move |()| {
+        let window = web_sys::window().expect("effects run in a browser");
+        let back = EventListener::new(&window, "popstate", move |_| {
+            if let Some(location) = current_location(&root) {
+                arrive(location, Arrival::History);
+            }
+        });
+        let rest = RefCell::new(None);
+        let scroll = EventListener::new(&window, "scroll", move |_| {
+            let moves = moves.clone();
+            // Each scrolling ends the wait that the one before began.
+            rest.replace(Some(Timeout::new(SCROLL_REST_MS, move || {
+                if !moves.is_under_way() {
+                    browser::remember_scroll();
+                }
+            })));
+        });
+        move || drop((back, scroll))
+    });
+}
+
+fn header(site: &Site, theme: Html) -> Html {
+    html! {
+        <header class="site-header">
+            <Link to={Route::Home} class="brand">
+                <svg viewBox="0 0 30 30" width="30" height="30" aria-hidden="true">
+                    <path class="brand-layers" d="M3 9H10.5M3 16H9M3 23H7.5M21 7H27M19.5 14H27M18 21H27" />
+                    <path class="brand-fault" d="M18 3 12 27" />
+                </svg>
+                <span>{ "Faultline" }</span>
+            </Link>
+            <nav aria-label="Main">
+                <ul>
+                    <li><Link to={Route::Home} is_nav=true>{ "Course" }</Link></li>
+                    <li><Link to={Route::Study} is_nav=true>{ "Quiz" }</Link></li>
+                    <li><Link to={Route::Glossary} is_nav=true>{ "Glossary" }</Link></li>
+                    <li><Link to={Route::Progress} is_nav=true>{ "Progress" }</Link></li>
+                </ul>
+            </nav>
+            { search_box(site) }
+            { theme }
+        </header>
+    }
+}
+
+fn footer() -> Html {
+    html! {
+        <footer class="site-footer">
+            <p>
+                { "Every number here is computed in your browser, and every link carries all that a result depends on. " }
+                { "Your answers stay in this browser. " }
+                <Link to={Route::Doubts}>{ "Common myths" }</Link>
+                { " · " }
+                <Link to={Route::Service}>{ "Your own service" }</Link>
+                { " · " }
+                <Link to={Route::Play}>{ "Your own run" }</Link>
+                { " · " }
+                <Link to={Route::Teachers}>{ "For teachers" }</Link>
+                { " · " }
+                <Link to={Route::Embedding}>{ "Embedding" }</Link>
+            </p>
+        </footer>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct PageProps {
+    route: Route,
+}
+
+/// The page at a route, or what is said until it is there. Its key makes a page start anew when the route changes.
+#[component]
+fn Page(props: &PageProps) -> Html {
+    let route = &props.route;
+    let site = use_site();
+    let loading = use_page(route);
+    use_next(route);
+    let page = if Needs::of(route).are_met() { chunks::page(route) } else { None };
+    let was_waiting = use_mut_ref(|| false);
+    let arrival = site.arrival;
+    use_effect_with((site.n_moves, page.is_some()), move |(n_moves, is_there)| {
+        let has_come = was_waiting.replace(!is_there) && *is_there;
+        match arrival {
+            Arrival::Here if has_come => browser::focus_if_lost("h1"),
+            Arrival::Here => {}
+            _ if *n_moves == 0 => {}
+            // The heading of the page that waited is gone: whoever stood on it stands on the page's own.
+            Arrival::Link => {
+                browser::scroll_to_asked();
+                if has_come { browser::focus_if_lost("h1") } else { browser::focus("h1") }
+            }
+            Arrival::History => browser::restore_scroll(),
+        }
+    });
+    html! { <div key={route.path()}>{ page.unwrap_or_else(|| waiting(route, &loading)) }</div> }
+}
+
+/// What stands in the place of a page that is not there yet.
+fn waiting(route: &Route, loading: &Loading) -> Html {
+    html! {
+        <div class="page">
+            <h1 tabindex="-1">{ route.title() }</h1>
+            { loading.view() }
+        </div>
+    }
+}

@@ -1,0 +1,186 @@
+//! What the search for a broken promise says.
+
+use faultline_model::checks::Property;
+use faultline_model::counterexample::{Answer, Counterexample};
+use faultline_model::history::{Command, Operation, Outcome};
+use faultline_model::ids::Endpoint;
+use faultline_model::step::{Action, Links, Step, Wait};
+
+use crate::lab_kit::sim::strings::property;
+use crate::platform::jobs::Words;
+use crate::ui::format::{counted, grouped};
+use crate::viz::strings::called;
+
+pub const SHORTER: &str = "Is there a shorter one?";
+pub const SHORTEST: &str = "The shortest run";
+pub const PLAY: &str = "Play the shortest run";
+pub const AGAIN: &str = "Play it again";
+pub const LONGER: &str = "Try longer runs";
+pub const WORK: Words =
+    Words { doing: "Trying runs …", stopped: "Stopped before all runs were tried.", stop: "Stop", go_on: "Go on" };
+
+/// The button's text; of several systems it names the one whose promise it is.
+pub fn find(system: &str) -> String {
+    match system {
+        "" => "Find a run that breaks this".to_owned(),
+        system => format!("Find a run in which {system} breaks this"),
+    }
+}
+
+/// The button's name for those who do not see which promise it stands beside.
+pub fn named(text: &str, sought: Property, system: &str) -> String {
+    let gap = if system.is_empty() { "" } else { ", " };
+    format!("{text} ({}{gap}{system})", property(sought))
+}
+
+pub const SETTINGS_STAY: &str = "The settings stay as they are at the start";
+
+/// What a challenge asks.
+pub fn goal(broken: Property) -> String {
+    format!("Broken: {}", property(broken))
+}
+
+/// How long the reader's own run is.
+pub fn own(length: (usize, usize)) -> String {
+    format!("This run takes {}.", length_text(length))
+}
+
+/// What was found. In long runs all messages are on time.
+pub fn found(of: Property, found: &Counterexample, Answer { scope, n_runs, .. }: &Answer) -> String {
+    let (steps, tried) = (length_text(found.length()), runs(*n_runs));
+    let on_time = if scope.n_long > 0 { " With late messages, fewer steps might be enough." } else { "" };
+    format!("“{}” breaks in {steps}. We tried {tried}, the shortest first.{on_time}", property(of))
+}
+
+/// How the reader's own run compares with what was found. Fewer late messages alone are a matter of luck.
+pub fn compared(own: (usize, usize), found: (usize, usize)) -> &'static str {
+    match found {
+        found if found < own => "Yes. ",
+        (n_steps, _) if n_steps == own.0 => "No, yours is one of the shortest. ",
+        _ => LEFT_OUT,
+    }
+}
+
+/// How the reader's own run is compared with others.
+pub const COUNTED: &str = " Requests and faults count, and what is mended at the end does not.";
+
+/// Why the search did not find the reader's own run.
+pub const LEFT_OUT: &str = "We left out runs like yours: requests that just overlap, most servers down, a network that \
+    stays cut, lost messages or a wrong clock. ";
+
+/// What another system makes of the same run.
+pub fn beside(system: &str, breaks: bool) -> String {
+    match breaks {
+        true => format!("In the same run, {system} breaks this promise, too. "),
+        false => format!("In the same run, {system} does not break this promise. "),
+    }
+}
+
+/// What was tried in vain.
+pub fn excluded(of: Property, Answer { scope, n_runs, .. }: &Answer) -> String {
+    let long = match scope.n_long {
+        0 => String::new(),
+        n => format!(" With all messages on time, no run with up to {n} steps does."),
+    };
+    format!(
+        "While most servers are up, no run with up to {} (requests, crashes, cuts) and {} breaks “{}”.{long} \
+         We tried {}. A longer run still might.",
+        counted(scope.n_steps.into(), "step"),
+        counted(scope.n_late.into(), "late message"),
+        property(of),
+        runs(*n_runs),
+    )
+}
+
+/// Steps and late messages.
+fn length_text((n_steps, n_late): (usize, usize)) -> String {
+    match n_late {
+        0 => counted(n_steps, "step"),
+        _ => format!("{} and {}", counted(n_steps, "step"), counted(n_late, "late message")),
+    }
+}
+
+/// A number of runs, with its thousands apart.
+fn runs(n: u32) -> String {
+    format!("{} run{}", grouped(n.into()), if n == 1 { "" } else { "s" })
+}
+
+/// The story in sentences.
+pub fn story(found: &Counterexample) -> Vec<String> {
+    run_sentences(&found.steps, &found.operations, &found.late)
+}
+
+/// Any run in sentences: its steps, what people asked, and from whom to whom each message goes that a step holds up.
+pub fn run_sentences(steps: &[Step], operations: &[Operation], late: &[(Endpoint, Endpoint)]) -> Vec<String> {
+    let (mut operations, mut late) = (operations.iter(), late.iter());
+    let sentence = |step: &Step| match &step.deed {
+        Action::Ask(_) => operations.next().map(asked),
+        Action::Hold(Wait::Message(_)) => {
+            late.next().map(|(from, to)| format!("The message from {} to {} is late.", called(*from), called(*to)))
+        }
+        Action::Crash(replica) => Some(format!("Server {} crashes.", server(*replica))),
+        Action::Restart(replica) => Some(format!("Server {} starts again.", server(*replica))),
+        Action::Stand(replica) => Some(format!("Server {} stands for election.", server(*replica))),
+        Action::Partition(Links::Between(groups)) => {
+            let groups: Vec<String> = groups.iter().map(|group| names(group)).collect();
+            Some(format!("The network is cut between {}.", groups.join(" and ")))
+        }
+        Action::Heal(_) => Some("The network works again.".to_owned()),
+        Action::Release(_) => Some("The late messages arrive.".to_owned()),
+        Action::Duplicate(_) => Some("A message arrives twice.".to_owned()),
+        _ => None,
+    };
+    steps.iter().filter_map(sentence).collect()
+}
+
+fn server(replica: u8) -> String {
+    called(Endpoint::Replica(replica))
+}
+
+/// `A`, or `B, C`.
+fn names(group: &[Endpoint]) -> String {
+    group.iter().map(|end| called(*end)).collect::<Vec<_>>().join(", ")
+}
+
+/// What somebody asked, and what came of it.
+fn asked(operation: &Operation) -> String {
+    let (who, key) = (called(Endpoint::Client(operation.client)), operation.key);
+    let through = server(operation.replica);
+    match (&operation.action, &operation.outcome) {
+        (Command::Read, Outcome::Done(seen)) => {
+            let values: Vec<String> = seen.iter().map(|seen| seen.value.to_string()).collect();
+            let values = if values.is_empty() { "nothing".to_owned() } else { values.join(" and ") };
+            format!("{who} reads {key} through server {through} and gets {values}.")
+        }
+        (Command::Read, _) => format!("{who} reads {key} through server {through} and gets no answer."),
+        (Command::Write(value), outcome) => {
+            let ending = match outcome {
+                Outcome::Done(_) => "is told: done",
+                Outcome::Failed { .. } => "is told that it failed",
+                _ => "gets no answer",
+            };
+            format!("{who} writes {key} = {value} through server {through} and {ending}.")
+        }
+        (action, _) => format!("{who} asks server {through}: {}.", action.about(key)),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_run_is_compared_by_its_steps_and_then_by_its_late_messages() {
+        assert_eq!(own((1, 0)), "This run takes 1 step.");
+        assert_eq!(own((4, 2)), "This run takes 4 steps and 2 late messages.");
+        assert_eq!(compared((4, 0), (3, 2)), "Yes. ");
+        assert_eq!(compared((3, 3), (3, 2)), "Yes. ");
+        assert_eq!(compared((3, 0), (3, 2)), "No, yours is one of the shortest. ");
+        assert_eq!(compared((2, 0), (3, 2)), LEFT_OUT);
+    }
+
+    #[test]
+    fn a_count_has_its_thousands_apart() {
+        assert_eq!([1, 313, 16_162, 1_200_005].map(runs), ["1 run", "313 runs", "16,162 runs", "1,200,005 runs"]);
+    }
+}

@@ -1,0 +1,155 @@
+//! How a link holds a living run: how far it is, and which settings moved when. The deeds are the steps of the script.
+//!
+//! ```text
+//! live=600ms                        it goes on from there; `on` for the lab's own beginning
+//! set=453.9ms r=2;520ms w=3         R is 2 from then on, and W is 3
+//! ```
+
+use faultline_model::step::{Action, Step};
+use faultline_model::tick::Tick;
+
+use super::scenario::Scripted;
+use crate::lab_kit::setting::{Control, Setting, Value, row};
+use crate::platform::query::shortened;
+use crate::platform::query_values::parse_span;
+
+/// The latest time of a living run, which is that of its last possible step.
+const END: Tick = faultline_model::step::AT_MAX;
+/// The most changes of settings.
+const CHANGES_MAX: usize = faultline_model::step::STEPS_MAX;
+
+/// What a script holds of a living run.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct Live {
+    /// How far the run is; none for a run that ends by itself.
+    pub until: Option<Tick>,
+    /// In the order of their times.
+    pub changes: Vec<Change>,
+}
+
+/// A setting that moved while people went on.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Change {
+    pub at: Tick,
+    pub key: &'static str,
+    /// As links say it.
+    pub value: String,
+}
+
+/// The first row of a lab whose run can go on.
+pub const fn until<C: Scripted>() -> Setting<C> {
+    row("live", "", &Until)
+}
+
+/// The row of the settings that moved meanwhile.
+pub const fn changes<C: Scripted>() -> Setting<C> {
+    row("set", "", &Changes)
+}
+
+struct Until;
+
+impl<C: Scripted> Value<C> for Until {
+    fn read(&self, config: &mut C, text: &str) -> Result<(), String> {
+        match text {
+            "off" => config.script_mut().live.until = None,
+            // As the lab begins it; what else the link says comes behind it.
+            "on" | "" => *config = begin(),
+            text => config.script_mut().live.until = Some(parse_span(text, Tick::ZERO, END)?),
+        }
+        Ok(())
+    }
+
+    fn write(&self, config: &C) -> String {
+        config.script().live.until.map_or_else(|| "off".to_owned(), Tick::compact)
+    }
+
+    fn control(&self, _: &C) -> Control {
+        Control::Elsewhere
+    }
+}
+
+struct Changes;
+
+impl<C: Scripted> Value<C> for Changes {
+    fn read(&self, config: &mut C, text: &str) -> Result<(), String> {
+        let changes = text.split(';').filter(|change| !change.trim().is_empty());
+        let mut changes = changes.map(parse::<C>).collect::<Result<Vec<Change>, String>>()?;
+        if changes.len() > CHANGES_MAX {
+            return Err(format!("expected at most {CHANGES_MAX} changes"));
+        }
+        changes.sort_by_key(|change| change.at);
+        config.script_mut().live.changes = changes;
+        Ok(())
+    }
+
+    fn write(&self, config: &C) -> String {
+        let write = |Change { at, key, value }: &Change| format!("{} {key}={value}", at.compact());
+        config.script().live.changes.iter().map(write).collect::<Vec<_>>().join(";")
+    }
+
+    fn control(&self, _: &C) -> Control {
+        Control::Elsewhere
+    }
+}
+
+fn parse<C: Scripted>(text: &str) -> Result<Change, String> {
+    let change = || {
+        let (at, change) = text.trim().split_once([' ', '+'])?;
+        let (key, value) = change.split_once('=')?;
+        Some((parse_span(at, Tick::ZERO, END).ok()?, key, value))
+    };
+    let (at, key, value) = change()
+        .ok_or_else(|| format!("expected a time and a setting such as `450ms r=2`, not `{}`", shortened(text)))?;
+    let setting = C::SETTINGS.iter().find(|setting| setting.key == key && !setting.label.is_empty());
+    let setting = setting.ok_or_else(|| format!("there is no setting `{}` that can move", shortened(key)))?;
+    let mut config = C::default();
+    // Limits may depend on the others, and are kept when it is used.
+    let value = match setting.value.read(&mut config, value) {
+        Ok(()) => setting.value.write(&config),
+        Err(_) => value.to_owned(),
+    };
+    Ok(Change { at, key: setting.key, value })
+}
+
+/// The settings as they are at a time of a living run.
+pub fn settled<C: Scripted>(config: &C, at: Tick) -> C {
+    let mut settled = config.clone();
+    for change in config.script().live.changes.iter().filter(|change| change.at <= at) {
+        apply(&mut settled, change);
+    }
+    settled
+}
+
+/// The settings from when on they hold, beginning with the first.
+pub fn phases<C: Scripted>(config: &C) -> Vec<(Tick, C)> {
+    let mut all = vec![(Tick::ZERO, config.clone())];
+    for change in &config.script().live.changes {
+        let mut next = all[all.len() - 1].1.clone();
+        apply(&mut next, change);
+        all.push((change.at, next));
+    }
+    all
+}
+
+fn apply<C: Scripted>(config: &mut C, change: &Change) {
+    let setting = C::SETTINGS.iter().find(|setting| setting.key == change.key);
+    if let Some(setting) = setting {
+        // One that the rest does not allow changes nothing.
+        let _ = setting.value.read(config, &change.value);
+    }
+}
+
+/// The living run that a lab begins with.
+pub fn begin<C: Scripted>() -> C {
+    C::from_query(&crate::platform::query::from_readable(C::LIVING)).0
+}
+
+/// The same after a first deed.
+pub fn begin_with<C: Scripted>(action: Action) -> C {
+    let mut config: C = begin();
+    let script = config.script_mut();
+    let at = script.live.until.unwrap_or_default() + Tick(100);
+    script.steps.push(Step::once(at, action));
+    script.live.until = Some(at);
+    config
+}

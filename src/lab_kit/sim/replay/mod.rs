@@ -1,0 +1,241 @@
+//! The page of a lab on the simulator: one system, or several side by side, at one playhead.
+//!
+//! A lab says which [`System`]s its configuration puts on the stage, and where each part stands on its page; what the
+//! parts are is the same everywhere.
+
+mod system;
+mod tabs;
+
+use std::rc::Rc;
+
+use faultline_model::step::Action;
+use yew::prelude::*;
+
+use self::system::use_messages;
+pub use self::system::{System, end, films, fingerprint, still_pictures};
+use super::live_params;
+use super::panels::forked;
+use super::scenario::Scripted;
+use super::strings;
+use crate::content;
+use crate::lab_kit::controls::session_tools;
+use crate::lab_kit::layout::{Frame, Page, use_frame};
+use crate::lab_kit::session::{Session, use_session};
+use crate::lab_kit::story::{Story, use_played, use_story};
+use crate::ui::lazy::{Later, use_ahead};
+use crate::ui::memo::Still;
+use crate::ui::widgets::nothing;
+use crate::viz::cluster::controls::{Desk, DeskState, Menu, Offers, Selected, actions};
+use crate::viz::cluster::layout::Size;
+use crate::viz::cluster::{Cluster, cluster, place_of_chosen};
+use crate::viz::playback::controls::{caption, timeline};
+use crate::viz::playback::{Part, Playhead, use_playhead};
+
+/// What the page of a run that ends is given.
+#[derive(Properties, PartialEq)]
+pub struct Visit<C: Scripted> {
+    pub session: Session<C>,
+}
+
+/// The page of a lab: what stages a run that ends, or `living`, in which people go on and on.
+#[hook]
+pub fn use_run<C: Scripted>(living: &'static Later<Session<C>>, stage: fn(Session<C>) -> Html) -> Html {
+    let session = use_session::<C>();
+    let living = use_ahead(living, session.config.script().live.until.is_some());
+    match session.config.script().live.until {
+        Some(_) => living.awaited(&session),
+        None => stage(session),
+    }
+}
+
+/// A visit to the page of a lab.
+#[derive(Clone)]
+pub struct Scene<C: Scripted> {
+    pub session: Session<C>,
+    pub systems: Rc<Vec<System>>,
+    pub playhead: Playhead,
+    pub frame: Frame,
+    selection: UseStateHandle<DeskState>,
+    story: Story<C>,
+    /// Whether messages are shown that say nothing new.
+    has_routine: UseStateHandle<bool>,
+}
+
+/// The page's state, with these systems on the stage.
+#[hook]
+pub fn use_scene<C: Scripted>(session: &Session<C>, systems: Rc<Vec<System>>) -> Scene<C> {
+    let selection = use_state_eq(DeskState::default);
+    let on_rest = {
+        let session = session.clone();
+        Callback::from(move |at| session.note(move |config| config.script_mut().at = Some(at)))
+    };
+    let has_routine = use_state(|| false);
+    let systems = use_messages(systems, *has_routine);
+    let films = films(&systems);
+    let playhead = use_playhead(&films, session.config.shown_at(end(&films)), &on_rest);
+    let frame = use_frame(C::LAB).playing(playhead.on_run());
+    let story = use_story(session);
+    let playhead = use_played(&story, session, playhead);
+    Scene { session: session.clone(), systems, playhead, frame, selection, story, has_routine }
+}
+
+// Functions of their own, whatever the lab: each lab's part of the program would have them once more.
+
+fn pictured(
+    system: &System,
+    playhead: &Playhead,
+    desk: &Desk,
+    (holdings, size): (&[Vec<String>], Size),
+    menu: Html,
+) -> Html {
+    let System { film, kinds, sites, name, .. } = system;
+    let wrong = system.experiment.wrong();
+    let picture = Cluster { film, kinds, holdings, size, wrong: &wrong, sites: *sites, label: name };
+    html! {
+        <>
+            <div class="with-menu">{ cluster(&picture, playhead, desk) }{ menu }</div>
+            { caption(playhead, film) }
+        </>
+    }
+}
+
+fn staged([pictures, under]: [Html; 2], timeline: Html, on_break: Callback<()>, tools: Html) -> Html {
+    html! {
+        <>
+            { pictures }
+            <div class="under-picture">
+                { timeline }
+                <p class="deeds-of-lab">
+                    <button type="button" onclick={on_break.reform(|_| ())}>{ strings::DEEDS }</button>
+                </p>
+                { tools }
+            </div>
+            { under }
+        </>
+    }
+}
+
+impl<C: Scripted> Scene<C> {
+    /// The configuration.
+    pub fn config(&self) -> &C {
+        &self.session.config
+    }
+
+    /// Whether the page shows a step of its story.
+    pub fn is_told(&self) -> bool {
+        self.story.is_told()
+    }
+
+    /// The page. A lab puts its pictures on the stage, and gets what moves them, and the story. What it has
+    /// `under` them stays on the stage, where a lecture hall sees it.
+    pub fn view(&self, page: Page) -> Html {
+        let timeline = timeline(&self.playhead, &films(&self.systems));
+        let page = Page {
+            fingerprint: Some(&|| fingerprint(&self.systems)),
+            stage: staged([page.stage, page.under], timeline, self.begin_to_break(), self.tools()),
+            under: Html::default(),
+            story: self.story.view(&self.session, Some(&self.playhead), self.begin_to_play()),
+            ..page
+        };
+        self.frame.view(&self.session, page)
+    }
+
+    /// What can be chosen in the picture of a system. A message belongs to one run alone, so beside another its link is
+    /// chosen.
+    pub fn desk(&self, system: &System) -> Desk {
+        let (setter, film, n_systems) = (self.selection.setter(), system.film.clone(), self.systems.len());
+        let shared = move |selected: Selected| match selected {
+            Selected::Message(message) if n_systems > 1 => {
+                let journey = film.recording().journeys().get(message.0 as usize)?;
+                Some(Selected::Link(journey.from, journey.to))
+            }
+            other => Some(other),
+        };
+        let state = DeskState { selected: self.selection.selected.and_then(&shared), ..*self.selection };
+        // Whoever touches a server of the story crashes it, and people go on from there.
+        let in_story = self.is_told().then(|| self.session.clone());
+        let is_first = state.selected.is_none();
+        Desk::new(
+            state,
+            Callback::from(move |next: DeskState| {
+                if let (Some(session), Some(Selected::Replica(server)), true) = (&in_story, next.selected, is_first) {
+                    return session.edit(live_params::begin_with(Action::Crash(server)));
+                }
+                setter.set(DeskState { selected: next.selected.and_then(&shared), ..next });
+            }),
+        )
+    }
+
+    /// A system's cluster with what happens in it now. `holdings` are the lines on the replicas' cards, `menu` is what
+    /// can be done to what is chosen in it.
+    pub fn picture(&self, system: &System, holdings: &[Vec<String>], size: Size, menu: Html) -> Html {
+        pictured(system, &self.playhead, &self.desk(system), (holdings, size), menu)
+    }
+
+    /// People go on and on from now on.
+    fn begin_to_play(&self) -> Callback<()> {
+        let session = self.session.clone();
+        Callback::from(move |()| session.edit(live_params::begin()))
+    }
+
+    /// Opens the menu of the first server. Whoever breaks something in the story sees what it costs people who go on.
+    fn begin_to_break(&self) -> Callback<()> {
+        if self.is_told() {
+            return self.begin_to_play();
+        }
+        let selection = self.selection.clone();
+        Callback::from(move |()| {
+            let selected = selection.selected.or(Some(Selected::Replica(0)));
+            selection.set(DeskState { selected, ..*selection });
+        })
+    }
+
+    /// What can be done to the clusters at the playhead: a menu beside what is chosen in the first picture, which has
+    /// that size.
+    pub fn deeds(&self, offers: &Offers, size: Size, hint: Html) -> Html {
+        let Some(system) = self.systems.first() else { return nothing() };
+        let System { film, kinds, sites, name, .. } = system;
+        let picture = Cluster { film, kinds, holdings: &[], size, wrong: &[], sites: *sites, label: name };
+        self.deeds_at(offers, &|chosen| place_of_chosen(&picture, chosen, self.playhead.at), hint)
+    }
+
+    /// The same in a picture of the lab's own: `place` says where something stands in it, in percent of its width and
+    /// height.
+    pub fn deeds_at(&self, offers: &Offers, place: &dyn Fn(Selected) -> (i32, i32), hint: Html) -> Html {
+        let Some(system) = self.systems.first() else { return nothing() };
+        let desk = self.desk(system);
+        if desk.cut().is_none() && desk.selected().is_none() {
+            return nothing();
+        }
+        let (session, playhead) = (self.session.clone(), self.playhead.clone());
+        let on_deed = Callback::from(move |deed: Action| {
+            let (playhead, at) = (playhead.clone(), playhead.at);
+            // What follows from it is seen at once.
+            playhead.ask_for_part(Part { from: Some(at), until: None, lasts_ms: None });
+            session.change(false, move |config| {
+                let script = config.script_mut();
+                script.steps = forked(&script.steps, &playhead, deed);
+                script.at = Some(at);
+            });
+        });
+        let choices = html! { <>{ actions(&system.film, &self.playhead, &desk, offers, &on_deed) }{ hint }</> };
+        // Whoever draws a cut needs the whole picture.
+        let chosen = desk.selected().filter(|_| desk.cut().is_none());
+        let place = chosen.map(place);
+        html! { <Menu {desk} {place}>{ choices }</Menu> }
+    }
+
+    /// Undo, redo, start over: from the first change on.
+    fn tools(&self) -> Html {
+        let is_new = !self.session.can_undo && !self.session.can_redo;
+        html! { <p class="tools" hidden={is_new}>{ session_tools(&self.session, strings::RESET) }</p> }
+    }
+
+    /// A part that depends on the runs and not on the playhead.
+    pub fn still(&self, name: &str, view: impl Fn(&Scene<C>) -> Html + 'static) -> Html {
+        let (has_lessons, is_narrow) = (content::lessons(C::LAB).is_some(), self.frame.room.is_narrow);
+        let stamp = format!("{name}?{} {has_lessons} {is_narrow}", self.session.stamp());
+        let scene = self.clone();
+        html! { <Still {stamp} view={Callback::from(move |()| view(&scene))} /> }
+    }
+}

@@ -1,0 +1,179 @@
+//! The steps of a scenario: as a list, and the same as text to edit. And where a new step goes: it forks the run.
+
+use std::rc::Rc;
+
+use faultline_model::step::{AT_MAX, Action, STEPS_MAX, Step, StepError, Wait, ms, parse_steps};
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use crate::ui::text_field::{Given, Read, TextField};
+use crate::ui::widgets::message;
+use crate::viz::playback::Playhead;
+use crate::viz::strings;
+
+/// How many faults of a text are named at once.
+const FAULTS_MAX: usize = 4;
+
+/// What was given: the steps, and whether they continue a run of typing.
+pub type OnSteps = Callback<(Vec<Step>, bool)>;
+
+/// The steps with one more at a time. Later requests always stay: they are the traffic, whatever goes wrong. A fault
+/// takes the place of later faults, which were about another run; and what a later step does to one message goes in any
+/// case, since messages have other numbers then.
+///
+/// # Errors
+/// There are too many steps, or the time is beyond what a step may have.
+pub fn fork(steps: &[Step], at: Tick, deed: Action) -> Result<Vec<Step>, StepError> {
+    let is_request = |deed: &Action| matches!(deed, Action::Ask(_));
+    let adds_fault = !is_request(&deed);
+    let stays = |step: &&Step| is_request(&step.deed) || !adds_fault && !names_message(&step.deed);
+    if at > AT_MAX {
+        return Err(StepError::Limit(ms(at)));
+    }
+    let mut forked: Vec<Step> = steps.iter().filter(|step| step.at <= at).cloned().collect();
+    forked.push(Step::once(at, deed));
+    forked.extend(steps.iter().filter(|step| step.at > at).filter(stays).cloned());
+    if forked.len() > STEPS_MAX { Err(StepError::TooMany) } else { Ok(forked) }
+}
+
+/// Whether the step does something to one message.
+fn names_message(deed: &Action) -> bool {
+    match deed {
+        Action::Drop(_) | Action::Duplicate(_) => true,
+        Action::Hold(wait) | Action::Release(Some(wait)) => matches!(wait, Wait::Message(_)),
+        _ => false,
+    }
+}
+
+/// What is wrong with steps that can be read, a sentence each.
+pub type Objects = Rc<dyn Fn(&[Step]) -> Vec<String>>;
+
+/// The steps, to go to, to remove, and to edit as text.
+pub fn steps_editor(steps: &[Step], playhead: &Playhead, objects: Objects, on_steps: &OnSteps) -> Html {
+    let item = |(place, step): (usize, &Step)| step_line(place, step, steps, playhead, on_steps);
+    html! {
+        <div class="steps">
+            <p class="hint" hidden={!steps.is_empty()}>{ strings::NO_STEPS }</p>
+            <ol>{ for steps.iter().enumerate().map(item) }</ol>
+            { faults(&objects(steps)) }
+            { text_twin(steps, objects, on_steps) }
+        </div>
+    }
+}
+
+fn step_line(place: usize, step: &Step, steps: &[Step], playhead: &Playhead, on_steps: &OnSteps) -> Html {
+    let go = {
+        let (playhead, at) = (playhead.clone(), step.at);
+        Callback::from(move |_| playhead.go(at))
+    };
+    let remove = {
+        let (on_steps, steps) = (on_steps.clone(), steps.to_vec());
+        Callback::from(move |_| {
+            let mut left = steps.clone();
+            left.remove(place);
+            on_steps.emit((left, false));
+        })
+    };
+    let text = step.to_string();
+    let (time, deed) = text.split_once(' ').unwrap_or((&text, ""));
+    let is_past = step.at <= playhead.at;
+    html! {
+        <li key={place} class={if is_past { "" } else { "later" }}>
+            <span class="time">{ time.to_owned() }</span>
+            <span class="deed">{ deed.to_owned() }</span>
+            <button type="button" onclick={go} aria-label={strings::go_to_step(&text)}>{ strings::GO_THERE }</button>
+            <button type="button" onclick={remove} aria-label={strings::remove_step(&text)}>{ "×" }</button>
+        </li>
+    }
+}
+
+fn text_twin(steps: &[Step], objects: Objects, on_steps: &OnSteps) -> Html {
+    let read: Read = Rc::new(move |text: &str| {
+        let (steps, bad) = parse_steps(text);
+        let wrong: Vec<String> = bad.iter().map(strings::bad_step).chain(objects(&steps)).collect();
+        if wrong.is_empty() { Ok(lines(&steps)) } else { Err(faults(&wrong)) }
+    });
+    let on_give = {
+        let on_steps = on_steps.clone();
+        Callback::from(move |given: Given| on_steps.emit((parse_steps(&given.text).0, given.is_gesture)))
+    };
+    html! {
+        <TextField id="steps" label={strings::STEPS_TEXT} hint={strings::STEPS_HINT} value={lines(steps)} {read} {on_give}
+            is_long=true />
+    }
+}
+
+/// The steps as text, a line each.
+pub fn lines(steps: &[Step]) -> String {
+    let mut text = String::new();
+    for step in steps {
+        if !text.is_empty() {
+            text.push('\n');
+        }
+        text.push_str(&step.to_string());
+    }
+    text
+}
+
+/// What is wrong with the lines of a text, and what would be right.
+fn faults(wrong: &[String]) -> Html {
+    if wrong.is_empty() {
+        return Html::default();
+    }
+    let fault = |(place, wrong): (usize, &String)| html! { <li key={place}>{ message(wrong) }</li> };
+    let n_more = wrong.len().saturating_sub(FAULTS_MAX);
+    html! {
+        <ul class="faults">
+            { for wrong.iter().take(FAULTS_MAX).enumerate().map(fault) }
+            <li key="more" hidden={n_more == 0}>{ strings::more_faults(n_more) }</li>
+        </ul>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use faultline_model::step::write_steps;
+
+    fn check(steps: &str, at_us: u64, deed: &str, expected: &str) {
+        let deed = deed.parse().expect("a deed");
+        let forked = fork(&parse_steps(steps).0, Tick(at_us), deed);
+        assert_eq!(forked.map(|steps| write_steps(&steps)).map_err(|error| error.to_string()), Ok(expected.to_owned()));
+    }
+
+    #[test]
+    fn a_fault_drops_later_faults_and_leaves_the_requests() {
+        let steps = "1 write c0 x;5 crash r2;9 restart r2;9 read c1 x;20..90/10 write c1 x";
+        check(steps, 6_500, "heal", "1 write c0 x;5 crash r2;6.5 heal;9 read c1 x;20..90/10 write c1 x");
+        check("", 0, "crash r0", "0 crash r0");
+    }
+
+    #[test]
+    fn a_request_leaves_all_but_what_names_a_message() {
+        let steps = "5 crash r2;9 restart r2;9 read c1 x;12 drop m7;13 hold m8;14 hold r0 > r1;15 release";
+        check(steps, 1_000, "read c0 x", "1 read c0 x;5 crash r2;9 restart r2;9 read c1 x;14 hold r0 > r1;15 release");
+    }
+
+    #[test]
+    fn a_step_at_the_same_time_comes_first_and_stays() {
+        check("5 crash r2", 5_000, "restart r2", "5 crash r2;5 restart r2");
+    }
+
+    #[test]
+    fn a_repetition_that_has_begun_goes_on() {
+        check("0..100/10 read c0 x;50 heal", 30_000, "crash r1", "0..100/10 read c0 x;30 crash r1");
+    }
+
+    #[test]
+    fn too_many_steps_are_refused_and_so_is_a_time_beyond_the_limit() {
+        let full = vec![Step::once(Tick::ZERO, Action::Crash(0)); STEPS_MAX];
+        assert_eq!(fork(&full, Tick(1), Action::Heal(None)), Err(StepError::TooMany));
+        assert!(matches!(fork(&[], Tick(AT_MAX.0 + 1), Action::Heal(None)), Err(StepError::Limit(_))));
+    }
+
+    #[test]
+    fn the_text_reads_back_as_the_same_steps() {
+        let steps = parse_steps("1 write c0 x;5 partition r0 | r1;0..100/10 read c0 x").0;
+        assert_eq!(parse_steps(&lines(&steps)), (steps, Vec::new()));
+    }
+}

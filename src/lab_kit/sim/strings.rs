@@ -1,0 +1,342 @@
+//! What is said of a run: the lines of a report, and the names of the verdicts.
+
+use faultline_model::checks::availability::{Shares, shares};
+use faultline_model::checks::{Finding, Property, Verdict};
+use faultline_model::history::{Command, Operation, Outcome, Seen};
+use faultline_model::ids::OpId;
+use faultline_model::protocol::Holding;
+use faultline_model::step::{Step, ms};
+use faultline_model::tick::Tick;
+use faultline_model::trace::Recording;
+
+use super::Experiment;
+use super::client_stats::Account;
+use super::conflicts::{Conflict, Ending};
+
+pub const DEEDS: &str = "Break something";
+pub const LEGEND: &str = "What the shapes mean";
+pub const THROUGH_TIME: &str = "Timeline diagram";
+pub const SHOW_PINGS: &str = "Show pings";
+pub const LOG_AND_STEPS: &str = "Log and steps";
+pub const SETTINGS: &str = "Settings";
+/// What stands beside several pictures.
+pub const BESIDE: &str = "Story and controls";
+pub const LOG: &str = "What happened";
+pub const HELD: &str = "What the servers hold";
+pub const STEPS: &str = "Steps";
+pub const RESET: &str = "Start over";
+pub const SEED: &str = "Seed";
+
+pub const VERDICTS: &str = "Promises";
+pub const SEEN: &str = "What each client saw";
+pub const REQUEST: &str = "Request";
+pub const SEEN_HINT: &str =
+    "Press a request to see it in the picture. A read is stale if a newer write was finished before the read began.";
+pub const HEALING: &str = "Conflicting writes";
+pub const HEALING_HINT: &str = "Two writes conflict if both took effect, and neither could know of the other. A write can take effect although its client got no answer.";
+pub const NO_CONFLICT: &str = "There are no conflicts. Each write knew of the earlier ones.";
+
+pub const AT_MOST: &str = "at most";
+pub const AT_LEAST: &str = "at least";
+
+/// The most violations of one property that a report spells out.
+const SPELLED_OUT_MAX: usize = 5;
+
+/// The property's line in a report.
+pub fn finding(verdict: &Verdict, recording: &dyn Recording) -> String {
+    let n = verdict.violations.len();
+    if !verdict.is_tested(recording.operations()) {
+        let name = match verdict.property {
+            Property::NoAckedWriteLost => "Acknowledged writes lost",
+            Property::NoStaleRead => "Stale reads",
+            Property::OneLeader => "Split brain",
+            property => self::property(property),
+        };
+        return format!("{name}: not tested");
+    }
+    match verdict.property {
+        Property::NoAckedWriteLost => format!("Acknowledged writes lost: {n}"),
+        Property::NoStaleRead => format!("Stale reads: {n}"),
+        Property::ReadYourWrites => format!("Read your writes: {}", kept(verdict)),
+        Property::MonotonicReads => format!("Monotonic reads: {}", kept(verdict)),
+        Property::Linearizable => format!(
+            "Linearizable: {}",
+            match verdict.finding {
+                Finding::Holds => "yes",
+                Finding::Violated => "no",
+                Finding::Undecided => "not decided",
+            }
+        ),
+        Property::Converged => format!("Converged: {}", if verdict.is_violated() { "no" } else { "yes" }),
+        Property::Available => {
+            let Shares { n_asked, n_answered, .. } = shares(recording);
+            format!("Requests answered: {n_answered} of {n_asked}")
+        }
+        Property::ConsistentPrefix => format!("Consistent prefix: {}", kept(verdict)),
+        Property::OneLeader => format!("Split brain: {}", if verdict.is_violated() { "yes" } else { "no" }),
+    }
+}
+
+fn kept(verdict: &Verdict) -> &'static str {
+    if verdict.is_violated() { "broken" } else { "kept" }
+}
+
+/// The outcome of a run as lines: how many operations, each verdict, and each violation in a sentence.
+pub fn outcome(experiment: &Experiment) -> Vec<String> {
+    let operations = experiment.recording.operations();
+    let n_done = operations.iter().filter(|operation| operation.outcome.is_answer()).count();
+    let mut lines = vec![format!("Operations: {}, done {n_done}", operations.len())];
+    lines.extend(super::scenario::missing(experiment.recording.steps(), experiment.recording.n_replicas()));
+    lines.extend(experiment.verdicts().iter().map(|verdict| finding(verdict, &*experiment.recording)));
+    lines.extend(remarks(experiment).into_iter().map(|(_, remark)| remark));
+    for verdict in experiment.verdicts().iter() {
+        let spelled_out = verdict.violations.iter().take(SPELLED_OUT_MAX);
+        lines.extend(spelled_out.map(|violation| violation.sentence(operations)));
+    }
+    lines
+}
+
+/// What has to be said beside a verdict, so that nobody takes it for more than it says.
+pub fn remarks(experiment: &Experiment) -> Vec<(Property, String)> {
+    let (operations, mut remarks) = (experiment.recording.operations(), Vec::new());
+    let out_of_reach = experiment.out_of_reach();
+    if !out_of_reach.is_empty() {
+        let named: Vec<String> = out_of_reach
+            .iter()
+            .filter_map(|write| operations.get(write.0 as usize))
+            .map(Operation::to_string)
+            .collect();
+        remarks
+            .push((Property::NoAckedWriteLost, format!("Out of reach, and not lost: {}. {WAITS}", named.join(", "))));
+    }
+    let lost: Vec<OpId> = experiment.verdict(Property::NoAckedWriteLost).map(witnesses).unwrap_or_default();
+    let is_replaced = |write: &&OpId| {
+        let mut later = lost.iter().filter_map(|later| operations.get(later.0 as usize));
+        later.any(|later| matches!(later.action, Command::Write(_)) && later.after.contains(write))
+    };
+    match lost.iter().filter(is_replaced).count() {
+        0 => {}
+        1 => remarks.push((Property::NoAckedWriteLost, REPLACED_ONE.to_owned())),
+        n => remarks.push((Property::NoAckedWriteLost, format!("{n} of them {REPLACED}"))),
+    }
+    let linearizable = experiment.verdict(Property::Linearizable);
+    if !lost.is_empty() && linearizable.is_some_and(|verdict| verdict.holds() && verdict.is_tested(operations)) {
+        remarks.push((Property::Linearizable, UNSEEN_LOSS.to_owned()));
+    }
+    remarks
+}
+
+const WAITS: &str = "Only servers that are down have it, and the others can’t take over.";
+const REPLACED_ONE: &str = "One of them had already been replaced by another lost write.";
+const REPLACED: &str = "had already been replaced by other lost writes.";
+const UNSEEN_LOSS: &str = "Linearizability judges only the answers, and no answer shows that a write is lost.";
+
+/// The operation that went wrong in each violation.
+fn witnesses(verdict: &Verdict) -> Vec<OpId> {
+    verdict.violations.iter().filter_map(|violation| violation.operations.first().copied()).collect()
+}
+
+/// The log and what is left, as lines.
+pub fn log(experiment: &Experiment) -> Vec<String> {
+    let mut lines = vec!["Log:".to_owned()];
+    lines.extend(experiment.recording.story().lines().map(str::to_owned));
+    lines.push("Holds at the end:".to_owned());
+    for (replica, (holdings, is_up)) in experiment.replicas.iter().enumerate() {
+        lines.push(format!(
+            "r{replica} ({}): {}",
+            if *is_up { "up" } else { "down" },
+            holds(holdings, experiment.is_united)
+        ));
+    }
+    if experiment.recording.is_cut_short() {
+        lines.push(CUT_SHORT.to_owned());
+    }
+    lines
+}
+
+pub const CUT_SHORT: &str = "The run was stopped early, because too much happens in it.";
+
+/// What a replica holds, on one line.
+pub fn holds(holdings: &[Holding], is_united: bool) -> String {
+    match holdings {
+        [] => "nothing".to_owned(),
+        holdings => {
+            let mut lines: Vec<String> = holdings.iter().map(holding).collect();
+            if is_united {
+                lines.dedup();
+            }
+            lines.join(", ")
+        }
+    }
+}
+
+/// One thing that a replica holds, and for whom if it is a hint.
+pub fn holding(holding: &Holding) -> String {
+    let hint = if holding.is_hint { format!(" ({})", holding.about) } else { String::new() };
+    format!("{}={}{hint}", holding.key, holding.value)
+}
+
+/// A property's name, as a heading.
+pub fn property(property: Property) -> &'static str {
+    match property {
+        Property::NoAckedWriteLost => "No confirmed write is lost",
+        Property::NoStaleRead => "No stale read",
+        Property::ReadYourWrites => "Read your writes",
+        Property::MonotonicReads => "Monotonic reads",
+        Property::Linearizable => "Linearizable",
+        Property::Converged => "Converged",
+        Property::Available => "Available",
+        Property::ConsistentPrefix => "Consistent prefix",
+        Property::OneLeader => "One leader",
+    }
+}
+
+/// Stands behind the name of availability where somebody got no answer, and the promise was kept all the same.
+pub const BUT_CRASHED: &str = " (a crashed server need not answer)";
+
+/// What a property promises.
+pub fn promise(property: Property) -> &'static str {
+    match property {
+        Property::NoAckedWriteLost => "Each confirmed write is still there, or a later write that knew of it.",
+        Property::NoStaleRead => "Each read returned the latest finished write, or one that was still in progress.",
+        Property::ReadYourWrites => "Each client saw its own writes, or newer ones.",
+        Property::MonotonicReads => "No client read an older value after a newer one.",
+        Property::Linearizable => "All operations fit into one order, as if there were only one copy.",
+        Property::Converged => "At the end, all running servers have the same data.",
+        Property::Available => "Each request was answered if it reached a server that stayed up.",
+        Property::ConsistentPrefix => "A client that saw a write also saw the earlier writes that it depends on.",
+        Property::OneLeader => "No two leaders confirmed writes at the same time.",
+    }
+}
+
+/// Why a run says nothing about a property.
+pub fn untested(property: Property) -> &'static str {
+    match property {
+        Property::NoAckedWriteLost => "No write was confirmed.",
+        Property::NoStaleRead | Property::Linearizable => "No read was answered.",
+        Property::ReadYourWrites => "No client read what it had written.",
+        Property::MonotonicReads => "No client read the same key twice.",
+        Property::Converged => "It takes two running servers and some data to compare.",
+        Property::Available => "No request reached a server that stayed up.",
+        Property::ConsistentPrefix => "No client read two keys where one write depends on the other.",
+        Property::OneLeader => "No leader confirmed a write.",
+    }
+}
+
+/// What is wrong with a step that names a replica which is not there.
+pub fn missing(step: &Step, replica: u8, n_replicas: u8) -> String {
+    let there = if n_replicas == 1 { "only r0".to_owned() } else { format!("only r0 to r{}", n_replicas - 1) };
+    format!("`{step}` does nothing: there is no r{replica}, {there}")
+}
+
+/// How many more violations there are.
+pub fn and_others(n: usize) -> String {
+    match n {
+        0 => String::new(),
+        1 => ", and once more".to_owned(),
+        n => format!(", and {n} times more"),
+    }
+}
+
+/// How many of a client's requests were answered, as clients count.
+pub fn answered(run: &Account) -> String {
+    format!("{} of {}", run.shares.n_answered, run.shares.n_asked)
+}
+
+/// A time, as it is said.
+pub fn span(span: Tick) -> String {
+    format!("{} ms", ms(span))
+}
+
+/// The median time to an answer.
+pub fn median(run: &Account) -> String {
+    run.latency.map_or(NONE.to_owned(), |latency| span(latency.median))
+}
+
+/// The longest time to an answer.
+pub fn slowest(run: &Account) -> String {
+    run.latency.map_or(NONE.to_owned(), |latency| span(latency.slowest))
+}
+
+const NONE: &str = "none";
+
+/// Whether the replicas agree in the end.
+pub fn converged(run: &Account) -> &'static str {
+    match run.experiment.verdict(Property::Converged) {
+        Some(verdict) if verdict.is_violated() => "no",
+        Some(verdict) if verdict.is_tested(run.operations()) => "yes",
+        _ => "not tested",
+    }
+}
+
+/// A conflict and what became of it.
+pub fn conflict(conflict: &Conflict, operations: &[Operation]) -> String {
+    let name = |id: OpId| operations.get(id.0 as usize).map(Operation::to_string).unwrap_or_default();
+    let ending = match conflict.ending {
+        Ending::Apart => "the replicas still differ".to_owned(),
+        Ending::Lost(gone) => format!("{} was acknowledged and is lost", name(gone)),
+        Ending::Overwritten(gone) => {
+            format!("{} was done before the other began, and a replica that confirmed both replaced it", name(gone))
+        }
+        Ending::Siblings => siblings(&[conflict.first, conflict.second], operations),
+        Ending::United => "both are in the merged value".to_owned(),
+        Ending::Replaced => "a later write replaced both".to_owned(),
+    };
+    format!("{} and {} did not know of each other: {ending}", name(conflict.first), name(conflict.second))
+}
+
+/// What is to be said of two writes that are kept side by side. Where both count, each lacks what the other counted.
+fn siblings(both: &[OpId; 2], operations: &[Operation]) -> String {
+    let is_count = |it: &Operation| matches!(it.action, Command::Increment(_) | Command::Withdraw(_));
+    match both.iter().all(|id| operations.get(id.0 as usize).is_some_and(is_count)) {
+        true => "both are kept as siblings, and each lacks what the other counted".to_owned(),
+        false => "both are kept as siblings".to_owned(),
+    }
+}
+
+/// What a client saw: a class for the eye, and the words.
+pub fn saw(run: &Account, operation: &Operation) -> (&'static str, String) {
+    let (is_stale, is_lost) =
+        (run.is_wrong(operation, Property::NoStaleRead), run.is_wrong(operation, Property::NoAckedWriteLost));
+    let after = match operation.returned {
+        Some(end) => format!(" · {}", span(end - operation.invoked)),
+        None => String::new(),
+    };
+    let answer = match &operation.outcome {
+        Outcome::Done(seen) if operation.action == Command::Read => values(seen, run.experiment.is_united),
+        Outcome::Done(_) => "done".to_owned(),
+        Outcome::Declined(seen) => format!("declined: there is {}", values(seen, run.experiment.is_united)),
+        Outcome::Refused { .. } => return ("refused", format!("✗ refused{after}")),
+        Outcome::Failed { .. } => return ("refused", format!("✗ failed, and may still happen{after}")),
+        Outcome::TimedOut => return ("refused", format!("✗ no answer{after}")),
+        Outcome::Pending => return ("refused", "no answer yet".to_owned()),
+    };
+    match (is_lost, is_stale) {
+        (true, _) => ("wrong", format!("{answer}, and lost{after}")),
+        (_, true) => ("wrong", format!("{answer}, stale{after}")),
+        _ => ("", format!("{answer}{after}")),
+    }
+}
+
+/// Each value; what several writes made together once.
+fn values(seen: &[Seen], is_united: bool) -> String {
+    let mut texts: Vec<String> = Vec::new();
+    for seen in seen {
+        let text = seen.value.to_string();
+        if !is_united || !texts.contains(&text) {
+            texts.push(text);
+        }
+    }
+    if texts.is_empty() { "nothing".to_owned() } else { texts.join(" and ") }
+}
+
+/// A request, with its time.
+pub fn request(operation: &Operation) -> String {
+    format!("{}: {operation}", span(operation.invoked))
+}
+
+/// A goal with how it stands: `Replicas: at most 3 (now 5)`.
+pub fn goal(name: &str, relation: &str, value: &str, now: &str) -> String {
+    let gap = if relation.is_empty() { "" } else { " " };
+    format!("{name}: {relation}{gap}{value} (now {now})")
+}

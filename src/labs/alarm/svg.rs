@@ -1,0 +1,171 @@
+//! The picture of a run as SVG: Ana and her phone, a month's errors as a jar that runs empty, and the errors as far as
+//! the playhead has come.
+
+use std::rc::Rc;
+
+use faultline_model::alarm::{AlarmOutcome, Settings};
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::run::Facts;
+use super::strings;
+use super::view_model::{BELOW, Curves, Layout, Moment, TALL, WIDE, Watch, curves, moment};
+use crate::viz::avatar::{Mood, Speaker, ana, person, says};
+use crate::viz::playback::Playhead;
+use crate::viz::playback::reveal::{MARGIN, reached};
+use crate::viz::primitives::text;
+
+/// A phone, and what is seen of it while it rings.
+const PHONE: &str = "M-11-22H11V22H-11ZM-4 15H4";
+const WAVES: &str = "M-19-12Q-24 0-19 12M-27-17Q-34 0-27 17M19-12Q24 0 19 12M27-17Q34 0 27 17";
+
+/// What is drawn of a run, wherever its playhead is.
+pub struct Drawing {
+    settings: Settings,
+    outcome: Rc<AlarmOutcome>,
+    layout: &'static Layout,
+    curves: Curves,
+}
+
+impl Drawing {
+    pub fn new(settings: &Settings, outcome: &Rc<AlarmOutcome>, facts: &Facts, is_narrow: bool) -> Drawing {
+        let layout = if is_narrow { &TALL } else { &WIDE };
+        let curves = curves(settings, outcome, facts, layout);
+        Drawing { settings: settings.clone(), outcome: outcome.clone(), layout, curves }
+    }
+
+    /// The picture at a moment. A playhead moves it on; `over` makes what lies over the chart.
+    pub fn at(&self, at: Tick, playhead: Option<&Playhead>, over: impl FnOnce(&'static Layout) -> Html) -> Html {
+        let Layout { width, height, is_tall, .. } = *self.layout;
+        let moment = moment(&self.settings, &self.outcome, at);
+        html! {
+            <svg class="people-picture alarm-picture" role="img" aria-label={moment.description.clone()}
+                viewBox={format!("0 0 {width} {height}")}>
+                { ana(is_tall, moment.mood, moment.says.map(AttrValue::from)) }
+                { self.phone(moment.mood) }
+                { self.jar(&moment) }
+                { for (0..).zip(&moment.watches).map(|(nth, watch)| self.watch(nth, watch)) }
+                { self.ben(&moment) }
+                { self.chart(at, playhead) }
+                { over(self.layout) }
+            </svg>
+        }
+    }
+
+    fn phone(&self, mood: Mood) -> Html {
+        let rings = mood == Mood::Bad;
+        let at = if self.layout.is_tall { "translate(94 74) scale(0.55)" } else { "translate(184 196)" };
+        html! {
+            <g class={if rings { "phone rings" } else { "phone" }} transform={at}>
+                <path d={PHONE} />
+                <path class="waves" d={if rings { WAVES } else { "" }} />
+            </g>
+        }
+    }
+
+    /// The errors that may happen in a month, of which some are gone.
+    fn jar(&self, moment: &Moment) -> Html {
+        let Layout { jar: [x, y, width, height], is_tall, .. } = *self.layout;
+        let size = if is_tall { 14 } else { 17 };
+        let gone = height * (1_000 - moment.left_permille as i32) / 1_000;
+        let (level, bottom, middle) = (y + gone, y + height, x + width / 2);
+        let is_empty = moment.left_permille == 0;
+        let (large, left) = (if is_tall { 30 } else { 42 }, strings::left(moment.left_permille));
+        html! {
+            <g class={if is_empty { "jar empty" } else { "jar" }}>
+                { text("start", [x, y - 30], size, strings::JAR) }
+                { text("start soft", [x, y - 12], if is_tall { size } else { size - 2 }, strings::budget(&self.settings)) }
+                <path class="liquid" d={if is_empty { String::new() } else { format!("M{x} {level}H{}V{bottom}H{x}z", x + width) }} />
+                <path class="glass" d={format!("M{} {y}H{}M{x} {y}V{bottom}H{}V{y}", x - 5, x + width + 5, x + width)} />
+                { text("left", [middle, y + height * 11 / 20], large, left) }
+                { text("soft", [middle, y + height * 11 / 20 + size + 6], size, strings::LEFT) }
+            </g>
+        }
+    }
+
+    /// A rule: when it rings, and whether it does.
+    fn watch(&self, nth: i32, watch: &Watch) -> Html {
+        let Layout { rules: [x, y], pitch, is_tall, .. } = *self.layout;
+        let (size, y) = (if is_tall { 14 } else { 17 }, y + pitch * nth);
+        let [when, does] = &watch.says;
+        html! {
+            <g key={nth} class={if watch.is_ringing { "watch ringing" } else { "watch" }}>
+                { text("start", [x, y], size, when.clone()) }
+                { text("start does", [x, y + size + 4], size - 1, does.clone()) }
+            </g>
+        }
+    }
+
+    fn ben(&self, moment: &Moment) -> Html {
+        let Layout { ben: [x, y], answer_at, is_tall, .. } = *self.layout;
+        let ((mood, answer), lines_of) =
+            (moment.answer, |answer: &'static str| [AttrValue::from(answer), AttrValue::default()]);
+        let (scale, size, speaker) = match is_tall {
+            true => ("0.8", [94, 32], Speaker::Left),
+            false => ("1.12", [140, 46], Speaker::Below),
+        };
+        html! {
+            <>
+                { person(1, [x, y], scale, mood) }
+                { says(answer_at, size, speaker, mood, if is_tall { 14 } else { 20 }, lines_of(answer)) }
+                { text("", [x, y + 74], 20, if is_tall { "" } else { strings::BEN }) }
+            </>
+        }
+    }
+
+    fn chart(&self, at: Tick, playhead: Option<&Playhead>) -> Html {
+        let Layout { chart: [left, right, top, bottom], is_tall, .. } = *self.layout;
+        let Curves { errors, levels, times, allowed_y, .. } = &self.curves;
+        let size = if is_tall { 13 } else { 16 };
+        let ticket = if self.curves.tickets.is_empty() { "" } else { strings::TICKET };
+        // The lines below the chart belong to it.
+        let frame = [left, right, top, bottom + BELOW[1] - MARGIN];
+        let [lines, now] = reached(playhead, [at, self.settings.end], frame, self.lines());
+        let level = |(label, y): &(String, i32)| {
+            html! { <key={*y}>{ text("end soft", [left - 8, y + 5], size, label.clone()) }</> }
+        };
+        let time = |(label, x): &(String, i32)| {
+            let class = if *x + 30 > right { "end soft" } else { "soft" };
+            html! { <key={*x}>{ text(class, [*x, bottom + 46], size, label.clone()) }</> }
+        };
+        html! {
+            <g class="over-time">
+                { text("start soft", [left, top - 14], size, strings::FAILING) }
+                <path class="errors" d={errors.clone()} />
+                <path class="asked" d={format!("M{left} {allowed_y}H{right}")} />
+                <path class="axis" d={format!("M{left} {bottom}H{right}")} />
+                { lines }
+                { text("end soft halo", [right - 6, allowed_y - 6], size, strings::MAY_FAIL) }
+                { for levels.iter().map(level) }
+                { text("end soft", [left - 8, bottom + BELOW[0] + 5], 13, strings::RINGS) }
+                { text("end soft", [left - 8, bottom + BELOW[1] + 5], 13, ticket) }
+                { for times.iter().map(time) }
+                { now }
+                { self.call(at, size) }
+            </g>
+        }
+    }
+
+    /// What is said of the first call, once it has come: beside its line, where there is more room.
+    fn call(&self, at: Tick, size: i32) -> Html {
+        let Layout { chart: [_, right, top, bottom], .. } = *self.layout;
+        let Some((_, x, label)) = self.curves.call.as_ref().filter(|(from, ..)| *from <= at) else {
+            return text("", [0, 0], size, "");
+        };
+        let (class, beside) = if x * 3 > right * 2 { ("end bad halo", x - 8) } else { ("start bad halo", x + 8) };
+        text(class, [beside, (top + bottom) / 2 + 18], size, label.clone())
+    }
+
+    /// What is seen once the playhead has come there.
+    fn lines(&self) -> Html {
+        let Curves { area, calls, tickets, begins, .. } = &self.curves;
+        html! {
+            <>
+                <path class="area" d={area.clone()} />
+                <path class="calls" d={calls.clone()} />
+                <path class="tickets" d={tickets.clone()} />
+                <path class="call" d={begins.clone()} />
+            </>
+        }
+    }
+}

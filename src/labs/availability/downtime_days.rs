@@ -1,0 +1,113 @@
+//! The result as the days of a year: so much of them is red as the system is down. What the last change has won back
+//! stands there dashed.
+
+use faultline_model::maths::chance::Chance;
+use faultline_model::tick::{Period, Tick};
+use yew::prelude::*;
+
+use super::strings;
+use super::view_model::Direction;
+use crate::viz::chart::heatmap::MONTHS;
+
+/// From one day to the next, and the side of a day's square.
+const STEP: i32 = 14;
+const SIDE: i32 = 11;
+/// Above the weeks, and left of the months, for the months' names.
+const TOP: i32 = 20;
+const LEFT: i32 = 36;
+const WEEK: i32 = 7;
+const N_DAYS: i32 = 365;
+/// How many days each month has, and how wide the longest is.
+const LENGTHS: [i32; 12] = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
+const LONGEST: i32 = 31;
+const DAY: u64 = 86_400_000_000;
+
+/// The days of a year with a column for each week, or on a phone with a row for each month.
+pub fn days(system: Chance, before: Chance, direction: Direction) -> Html {
+    let is_tall = direction == Direction::Down;
+    let (width, height) = match is_tall {
+        true => (LEFT + LONGEST * STEP, 12 * STEP),
+        false => ((N_DAYS / WEEK + 1) * STEP, TOP + WEEK * STEP),
+    };
+    let month = |(at, name): (usize, &'static str)| {
+        let [x, y] = match is_tall {
+            true => [0, at as i32 * STEP + SIDE],
+            false => [LENGTHS[..at].iter().sum::<i32>() / WEEK * STEP, SIDE],
+        };
+        html! { <text key={at} x={x.to_string()} y={y.to_string()}>{ name }</text> }
+    };
+    let [whole, down, saved] = squares([system, before].map(|chance| chance.downtime(Period::Year)), is_tall);
+    html! {
+        <figure class={classes!("days", is_tall.then_some("tall"))}>
+            <figcaption>{ strings::AS_DAYS }</figcaption>
+            <svg viewBox={format!("-1 0 {width} {height}")} aria-hidden="true">
+                // On a phone only every other row has room for a name.
+                { for MONTHS.into_iter().enumerate().step_by(1 + usize::from(is_tall)).map(month) }
+                <path class="day" d={whole} />
+                <path class="saved" d={saved} />
+                <path class="down" d={down} />
+            </svg>
+        </figure>
+    }
+}
+
+/// All days, what is down of them, and the days that were down before and are not any more.
+fn squares([down, before]: [Tick; 2], is_tall: bool) -> [String; 3] {
+    let [mut whole, mut red, mut saved] = [const { String::new() }; 3];
+    for nth in 0..N_DAYS {
+        // Spread over the year; 365 and 149 have no divisor in common, so each day comes once.
+        let [x, y] = place((nth * 149 + 24) % N_DAYS, is_tall);
+        let from = nth as u64 * DAY;
+        let lost = down.0.saturating_sub(from).min(DAY);
+        let square = format!("M{x} {y}h{SIDE}v{SIDE}h-{SIDE}z");
+        if lost == 0 && before.0 > from {
+            saved += &square;
+        } else {
+            whole += &square;
+        }
+        if lost > 0 {
+            // An outage of seconds is still seen.
+            let part = (lost * SIDE as u64 / DAY).max(2) as i32;
+            red += &format!("M{x} {}h{SIDE}v{part}h-{SIDE}z", y + SIDE - part);
+        }
+    }
+    [whole, red, saved]
+}
+
+/// Where a day stands, counted from 0.
+fn place(day: i32, is_tall: bool) -> [i32; 2] {
+    if !is_tall {
+        return [day / WEEK * STEP, TOP + day % WEEK * STEP];
+    }
+    let (mut month, mut day) = (0, day);
+    while day >= LENGTHS[month] {
+        day -= LENGTHS[month];
+        month += 1;
+    }
+    [LEFT + day * STEP, month as i32 * STEP]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_red_days_add_up_to_the_result_and_what_was_won_back_is_dashed() {
+        let days = |n: u64| Tick(n * DAY + DAY / 2);
+        for is_tall in [false, true] {
+            let [whole, red, saved] = squares([days(3), days(7)], is_tall);
+            assert_eq!([&whole, &red, &saved].map(|path| path.matches('M').count()), [361, 4, 4]);
+            assert_eq!(red.matches(&format!("v{SIDE}h")).count(), 3, "three whole days: {red}");
+        }
+    }
+
+    #[test]
+    fn each_day_has_a_place_of_its_own() {
+        for is_tall in [false, true] {
+            let mut places: Vec<_> = (0..N_DAYS).map(|day| place(day, is_tall)).collect();
+            places.sort_unstable();
+            places.dedup();
+            assert_eq!(places.len(), 365);
+        }
+    }
+}

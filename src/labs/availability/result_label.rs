@@ -1,0 +1,157 @@
+//! The result where the path of a diagram ends, in large letters; and Ana, whose order takes the path.
+
+use faultline_model::maths::chance::Chance;
+use yew::prelude::*;
+
+use super::strings;
+use super::view_model::{Direction, PictureVm};
+use crate::viz::avatar::{Mood, Speaker, person, says};
+
+/// The width of a letter, in percent of its height.
+const LETTER: i32 = 52;
+/// Room for so many letters in each line, so that a picture keeps its size while a setting changes the result.
+const LETTERS_MIN: [usize; 2] = [9, 22];
+/// Between the end of the path and the result, with room for what adds a part there.
+const GAP: i32 = 26;
+/// The room that Ana needs before the path, and the least size of a picture with her: it stays the same while a story
+/// adds parts.
+const ANA: [i32; 2] = [122, 68];
+const WITH_ANA_MIN: [[i32; 2]; 2] = [[800, 190], [300, 330]];
+
+/// The result's two lines, and the room that the picture needs with them.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Placed {
+    /// Left, top, width and height.
+    pub view: [i32; 4],
+    /// The sizes of the letters.
+    sizes: [i32; 2],
+    /// Where the lines begin, or their middle if the diagram runs downwards.
+    x: i32,
+    /// Their baselines.
+    y: [i32; 2],
+}
+
+/// What is said of a system. A diagram that is too large for the formula has no result, and is drawn without one.
+pub fn lines(system: Option<Chance>) -> [String; 2] {
+    system.map(|system| [strings::percent(system), strings::down_a_year(system)]).unwrap_or_default()
+}
+
+/// Puts the result beside the end of the path, or below it. A page shrinks a large picture to its own width, so the
+/// letters grow with the picture.
+pub fn place(vm: &PictureVm, direction: Direction, lines: &[String; 2]) -> Placed {
+    let sizes = match direction {
+        Direction::Across => [(vm.width / 18).max(42), (vm.width / 36).max(20)],
+        Direction::Down => [(vm.width / 10).max(34), (vm.width / 20).max(18)],
+    };
+    let widths = [0, 1].map(|nth| lines[nth].chars().count().max(LETTERS_MIN[nth]) as i32 * sizes[nth] * LETTER / 100);
+    let room = widths[0].max(widths[1]);
+    let (end_x, end_y) = vm.ends[1];
+    match direction {
+        Direction::Across => {
+            let height = vm.height.max(2 * (sizes[0] + sizes[1]));
+            let x = end_x + GAP;
+            let top = (vm.height - height) / 2;
+            // The two lines together stand beside the middle of the path's end.
+            let first = end_y + (sizes[0] - sizes[1]) / 4;
+            Placed { view: [0, top, x + room, height], sizes, x, y: [first, first + sizes[1] * 5 / 4] }
+        }
+        Direction::Down => {
+            let width = vm.width.max(room);
+            let first = end_y + GAP + sizes[0];
+            let second = first + sizes[1] * 5 / 4;
+            let view = [(vm.width - width) / 2, 0, width, second + sizes[1] / 2];
+            Placed { view, sizes, x: end_x, y: [first, second] }
+        }
+    }
+}
+
+/// The same with room for Ana before the path.
+pub fn place_with_ana(vm: &PictureVm, direction: Direction, lines: &[String; 2]) -> Placed {
+    let mut placed = place(vm, direction, lines);
+    let [left, top, width, height] = &mut placed.view;
+    match direction {
+        Direction::Across => {
+            *left -= ANA[0];
+            *width += ANA[0];
+        }
+        Direction::Down => {
+            *top -= ANA[1];
+            *height += ANA[1];
+        }
+    }
+    let [width_min, height_min] = WITH_ANA_MIN[usize::from(direction == Direction::Down)];
+    let (more, taller) = ((width_min - *width).max(0), (height_min - *height).max(0));
+    *left -= more / 2;
+    *width += more;
+    if direction == Direction::Across {
+        *top -= taller / 2;
+    }
+    *height += taller;
+    placed
+}
+
+/// The result.
+pub fn drawn(placed: &Placed, direction: Direction, lines: &[String; 2]) -> Html {
+    let Placed { sizes, x, y, .. } = placed;
+    let class = if direction == Direction::Down { "outcome below" } else { "outcome" };
+    let line = |nth: usize, class: &'static str| {
+        html! {
+            <text {class} x={x.to_string()} y={y[nth].to_string()} font-size={sizes[nth].to_string()}>
+                { lines[nth].clone() }
+            </text>
+        }
+    };
+    html! { <g {class}>{ line(0, "up") }{ " " }{ line(1, "down") }</g> }
+}
+
+/// Ana where the path begins.
+pub fn ana(vm: &PictureVm, direction: Direction) -> Html {
+    let (x, y) = vm.ends[0];
+    let order = || [AttrValue::from(strings::ORDER), AttrValue::default()];
+    let drawn = match direction {
+        Direction::Across => html! {
+            <>
+                { person(0, [x - 62, y + 14], "1", Mood::Good) }
+                { says([x - 62, y - 60], [116, 34], Speaker::Below, Mood::Good, 17, order()) }
+            </>
+        },
+        Direction::Down => html! {
+            <>
+                { person(0, [x, y - 40], "0.64", Mood::Good) }
+                { says([x + 92, y - 42], [100, 30], Speaker::Left, Mood::Good, 16, order()) }
+            </>
+        },
+    };
+    html! { <g class="people-picture" aria-hidden="true">{ drawn }</g> }
+}
+
+#[cfg(test)]
+mod tests {
+    use faultline_model::diagram::Diagram;
+
+    use super::super::view_model::picture;
+    use super::*;
+
+    /// The widths of the pages' pictures: the text column with its margin, and a phone.
+    const ROOMS: [(Direction, i32); 2] = [(Direction::Across, 900), (Direction::Down, 330)];
+    const LEGIBLE: i32 = 12;
+
+    #[test]
+    fn the_result_can_be_read_however_large_the_diagram_is() {
+        let chain = ["part 99.9%"; 12].join(" > ").replacen("part", "first", 1);
+        let beside = (0..8).map(|nth| format!("part{nth} 99.9%")).collect::<Vec<_>>().join(" | ");
+        for text in ["a 99%", "a 99% > b 99%", "a 99% | b 99%", "2 of 3 a 99%", &chain, &beside] {
+            let diagram: Diagram = text.parse().expect("notation");
+            for (direction, room) in ROOMS {
+                let lines = ["99.9999 %", "down 3 d 15 h 39 min a year"].map(str::to_owned);
+                for place in [place, place_with_ana] {
+                    let Placed { view: [_, top, width, height], sizes, y, .. } =
+                        place(&picture(&diagram, direction), direction, &lines);
+                    assert!(sizes[1] * room / width >= LEGIBLE, "{text}, {direction:?}: {sizes:?} in {width}");
+                    assert!(y[0] - top > sizes[0] * 3 / 4, "{text}, {direction:?}: {y:?} from {top}");
+                    assert!(y[1] < top + height, "{text}, {direction:?}: {y:?} in {height}");
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,95 @@
+//! The simulated year: bars of up and down, the same as a table, and the sample beside the closed form.
+
+use faultline_model::maths::outages::{Bars, Simulation};
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::context::Bench;
+use super::run::AvailabilityRun;
+use super::strings;
+use super::view_model::Direction;
+use crate::lab_kit::controls::fields;
+use crate::ui::format::fixed;
+use crate::ui::table::{head, row, table};
+use crate::ui::widgets::{fault, hint, panel, paragraph, status};
+
+const NAME_WIDTH: f64 = 92.0;
+const ROW: i32 = 18;
+/// No bar is thinner than a line: an outage of seconds is still seen.
+const BAR_MIN: f64 = 1.5;
+
+/// How wide a year is drawn: to the width of the page, so that the letters keep their size.
+fn year_width(direction: Direction) -> f64 {
+    match direction {
+        Direction::Across => 720.0,
+        Direction::Down => 250.0,
+    }
+}
+
+/// A seeded year of up and down, and many more years beside the closed form.
+pub fn simulated_year(bench: &Bench, run: &AvailabilityRun) -> Html {
+    let result = match &run.simulated {
+        Ok(simulation) => simulated(run, simulation, year_width(bench.direction)),
+        Err(why) => fault(why.to_string()),
+    };
+    let fields = fields(&bench.session, "inline", &["mttr", "seed"]);
+    panel("year", strings::YEAR, vec![result, fields, hint(strings::YEAR_HINT)])
+}
+
+fn simulated(run: &AvailabilityRun, simulation: &Simulation, width: f64) -> Html {
+    let agreement = run.exact.as_ref().map_or("", |exact| strings::agreement(exact.system, simulation));
+    let rows: Vec<&Bars> = std::iter::once(&simulation.system).chain(&simulation.instances).collect();
+    let columns = head(&[strings::COMPONENT, strings::OUTAGES, strings::DOWN]);
+    let bars = rows
+        .iter()
+        .map(|bars| row(strings::bars_name(&bars.id), vec![bars.n_outages.to_string(), bars.down_total.to_string()]));
+    html! {
+        <>
+            { picture(simulation, &rows, width) }
+            <details>
+                <summary>{ strings::YEAR_TABLE }</summary>
+                { table(strings::YEAR_TABLE, &columns, bars.collect()) }
+            </details>
+            { status(format!("{} {agreement}", strings::years_sentence(simulation))) }
+            { paragraph(strings::closed_form(run)) }
+        </>
+    }
+}
+
+fn picture(simulation: &Simulation, rows: &[&Bars], width: f64) -> Html {
+    let height = ROW * rows.len() as i32 + 22;
+    let (name_width, year_width) = (fixed(NAME_WIDTH, 0), fixed(width, 0));
+    let row = |(at, bars): (usize, &&Bars)| {
+        let y = ROW * at as i32;
+        let class = if at == 0 { "row system" } else { "row" };
+        html! {
+            <g key={at} {class}>
+                <text x="0" y={(y + 13).to_string()}>{ strings::bars_name(&bars.id) }</text>
+                <rect class="up" x={name_width.clone()} y={(y + 3).to_string()} width={year_width.clone()} height="12" />
+                <path class="down" d={bars_path(&bars.down, y, width)} />
+            </g>
+        }
+    };
+    let month = |at: i32| {
+        let x = fixed(NAME_WIDTH + width * f64::from(at) / 12.0, 1);
+        html! { <text key={at} class="tick" {x} y={(height - 6).to_string()}>{ strings::month(at) }</text> }
+    };
+    html! {
+        <svg class="bars" role="img" aria-label={strings::year_label(simulation)}
+            viewBox={format!("0 0 {} {height}", fixed(NAME_WIDTH + width, 0))}>
+            <g>{ for rows.iter().enumerate().map(row) }</g>
+            <g>{ for (0..12).step_by(3).map(month) }</g>
+        </svg>
+    }
+}
+
+/// All outages of a row as one path.
+fn bars_path(down: &[(Tick, Tick)], y: i32, year_width: f64) -> String {
+    let x = |at: Tick| NAME_WIDTH + year_width * (at.0 as f64 / Tick::YEAR.0 as f64);
+    let bar = |(from, to): &(Tick, Tick)| {
+        let start = x(*from).min(NAME_WIDTH + year_width - BAR_MIN);
+        let width = fixed((x(*to) - x(*from)).max(BAR_MIN), 1);
+        format!("M{} {}h{width}v12h-{width}z", fixed(start, 1), y + 3)
+    };
+    down.iter().map(bar).collect()
+}

@@ -1,0 +1,313 @@
+//! The picture of the morning: readers, the cache as a shelf, the database with its queue, and below them the share of
+//! readers who are answered, second by second.
+//!
+//! A square stands for requests: solid while somebody waits for the answer, crossed out once nobody does.
+
+use faultline_model::caching::morning::{EMPTIED_S, END_S, MorningOutcome, Second};
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::run::{is_well, second_at, trouble};
+use super::settings::CacheConfig;
+use super::strings;
+use crate::viz::avatar::{Mood, face};
+use crate::viz::primitives::{label, squares};
+
+/// A box by its left upper corner, width and height.
+type Frame = [i32; 4];
+
+/// Where things stand.
+struct Layout {
+    size: [i32; 2],
+    /// The readers, and how large one is drawn, in hundredths.
+    reader: [i32; 2],
+    scale: i32,
+    cache: Frame,
+    /// Where the queue ends at the database, its columns and rows.
+    queue: [i32; 2],
+    cells: [i32; 2],
+    database: Frame,
+    /// The height at which requests travel.
+    lane: i32,
+    /// A card with its gap. The shelf has as many columns as fit.
+    pitch: i32,
+    chart: Frame,
+    /// How many seconds a point of the chart stands for.
+    step: u32,
+}
+
+const WIDE: Layout = Layout {
+    size: [900, 466],
+    reader: [66, 104],
+    scale: 110,
+    cache: [210, 30, 236, 166],
+    queue: [744, 56],
+    cells: [14, 6],
+    database: [762, 46, 120, 124],
+    lane: 112,
+    pitch: 19,
+    chart: [66, 258, 816, 172],
+    step: 2,
+};
+
+const NARROW: Layout = Layout {
+    size: [360, 404],
+    reader: [44, 58],
+    scale: 72,
+    cache: [92, 10, 140, 106],
+    queue: [346, 140],
+    cells: [16, 4],
+    database: [262, 10, 84, 80],
+    lane: 60,
+    pitch: 14,
+    chart: [40, 240, 312, 132],
+    step: 5,
+};
+
+/// A moment of the morning.
+struct Moment<'a> {
+    config: &'a CacheConfig,
+    run: &'a MorningOutcome,
+    at: Tick,
+    second: &'a Second,
+    layout: &'static Layout,
+}
+
+/// The picture at a time. Requests move while it is playing.
+pub fn picture(config: &CacheConfig, run: &MorningOutcome, at: Tick, is_narrow: bool, is_playing: bool) -> Html {
+    let layout = if is_narrow { &NARROW } else { &WIDE };
+    let moment = Moment { config, run, at, second: second_at(run, at), layout };
+    let [width, height] = layout.size;
+    let class = classes!("morning", is_narrow.then_some("narrow"), is_playing.then_some("playing"));
+    html! {
+        <svg {class} viewBox={format!("0 0 {width} {height}")} role="img" aria-label={strings::now(run, at)}>
+            { moment.lanes() }
+            { moment.readers() }
+            { moment.cache() }
+            { moment.queue() }
+            { moment.database() }
+            { moment.chart() }
+        </svg>
+    }
+}
+
+fn frame([x, y, width, height]: Frame, class: &'static str) -> Html {
+    let [x, y, width, height] = [x, y, width, height].map(|length| length.to_string());
+    html! { <rect {class} {x} {y} {width} {height} rx="3" /> }
+}
+
+/// Strokes through such squares: what nobody waits for is crossed out.
+fn strokes(corners: &mut dyn Iterator<Item = [i32; 2]>, size: i32) -> String {
+    corners.map(|[x, y]| format!("M{x} {}l{size}-{size}", y + size)).collect()
+}
+
+impl Moment<'_> {
+    fn card(&self) -> i32 {
+        self.layout.pitch - 4
+    }
+
+    /// The ways of the requests. Of those that the cache gets, only its misses travel on, so they are further apart.
+    fn lanes(&self) -> Html {
+        let Layout { reader, cache, database, lane, pitch, .. } = *self.layout;
+        let n_missed = self.second.asked - self.second.hits;
+        let apart = (2 * pitch) as u32 * self.second.asked / n_missed.max(1);
+        let queue_width = self.columns_in_queue() * pitch;
+        let to = if queue_width > 0 && self.layout.size[0] > 500 {
+            self.layout.queue[0] - queue_width - 6
+        } else {
+            database[0]
+        };
+        let ways = [(reader[0] + pitch * 2, cache[0], 2 * pitch as u32), (cache[0] + cache[2], to, apart)];
+        let way = |(at, (from, to, apart)): (usize, (i32, i32, u32))| {
+            let length = (to - from).max(0);
+            let d = format!("M{from} {lane}h{length}");
+            // The way from one request to the next is two hundred units, so that one movement suits all.
+            let units = (length as u32 * 200 / apart.max(1)).max(1);
+            let card = (self.card() as u32 * 200 / apart.max(1)).max(1);
+            let is_empty = at == 1 && n_missed == 0;
+            html! {
+                <g key={at}>
+                    <path class="way" d={d.clone()} />
+                    <path class="requests" {d} pathLength={units.to_string()} stroke-width={self.card().to_string()}
+                        stroke-dasharray={if is_empty { "0 200".to_owned() } else { format!("{card} {}", 200 - card.min(199)) }} />
+                </g>
+            }
+        };
+        html! { <g>{ for ways.into_iter().enumerate().map(way) }</g> }
+    }
+
+    fn readers(&self) -> Html {
+        let [x, y] = self.layout.reader;
+        let mood = if is_well(self.second) { Mood::Good } else { Mood::Bad };
+        let scale = format!("{}.{:02}", self.layout.scale / 100, self.layout.scale % 100);
+        let below = y + 46 * self.layout.scale / 100;
+        html! {
+            <g>
+                <g class={classes!("person", mood.class())} transform={format!("translate({x} {y}) scale({scale})")}>
+                    { face(0, mood) }
+                </g>
+                { label("name", [x, below + 20], strings::READERS) }
+                { label("", [x, below + 38], strings::rate(self.run.rate)) }
+            </g>
+        }
+    }
+
+    /// The shelf: each place stands for an equal part of the room.
+    fn cache(&self) -> Html {
+        let Layout { cache, pitch, .. } = *self.layout;
+        let [x, y, width, height] = cache;
+        let columns = (width - 16) / pitch;
+        let rows = (height - 56) / pitch;
+        let (n, room) = (columns * rows, self.config.room.min(self.config.n_keys).max(1));
+        let n_full = (u64::from(self.second.cached) * n as u64).div_ceil(room.into()).min(n as u64) as i32;
+        let left = x + (width - columns * pitch + 4) / 2;
+        let place = |at: i32| [left + at % columns * pitch, y + 32 + at / columns * pitch];
+        html! {
+            <g>
+                { frame(cache, "box") }
+                { label("name", [x + width / 2, y + 22], strings::CACHE) }
+                <path class="free" d={squares(&mut (n_full..n).map(place), self.card())} />
+                <path class="full" d={squares(&mut (0..n_full).map(place), self.card())} />
+                { label("", [x + width / 2, y + height - 9], strings::filled(self.second.cached, room)) }
+            </g>
+        }
+    }
+
+    /// How many requests a card of the queue stands for: a round number, the same all morning.
+    fn unit(&self) -> u32 {
+        let [columns, rows] = self.layout.cells;
+        let most = self.run.seconds.iter().map(|second| second.waiting).max().unwrap_or_default();
+        let powers = (0..8).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u32.pow(power)));
+        powers.into_iter().find(|unit| unit * (columns * rows) as u32 >= most).unwrap_or(u32::MAX)
+    }
+
+    fn n_cards(&self) -> i32 {
+        ((self.second.waiting + self.unit() / 2) / self.unit()) as i32
+    }
+
+    fn columns_in_queue(&self) -> i32 {
+        let rows = self.layout.cells[1];
+        (self.n_cards() + rows - 1) / rows
+    }
+
+    /// What waits at the database; the next one stands beside it.
+    fn queue(&self) -> Html {
+        let Layout { queue: [right, top], cells: [_, rows], pitch, .. } = *self.layout;
+        let (n, unit) = (self.n_cards(), self.unit());
+        let n_stale = (self.second.stale / unit) as i32;
+        let place = |at: i32| [right - (at / rows + 1) * pitch + 4, top + at % rows * pitch];
+        let below = top + rows * pitch + 16;
+        let class = if self.second.stale > 0 { "end bad" } else { "end" };
+        html! {
+            <g>
+                <path class="stale" d={squares(&mut (0..n_stale).map(place), self.card())} />
+                <path class="stroke" d={strokes(&mut (0..n_stale).map(place), self.card())} />
+                <path class="full" d={squares(&mut (n_stale..n).map(place), self.card())} />
+                { label(class, [right - 4, below], strings::waiting(self.second)) }
+                if unit > 1 && n > 0 {
+                    { label("end", [right - 4, top - 10], strings::card(unit)) }
+                }
+            </g>
+        }
+    }
+
+    fn database(&self) -> Html {
+        let [x, y, width, height] = self.layout.database;
+        let is_vain = self.second.stale > 0;
+        let size = 2 * self.card();
+        let inner = || std::iter::once([x + (width - size) / 2, y + 34]);
+        let middle = x + width / 2;
+        let (class, caption) = match is_vain {
+            true => ("bad", strings::FOR_NOBODY.to_owned()),
+            false => ("", strings::capacity(self.config.capacity)),
+        };
+        html! {
+            <g>
+                { frame(self.layout.database, "box") }
+                { label("name", [middle, y + 22], strings::DATABASE) }
+                <path class={if is_vain { "stale" } else { "full" }} d={squares(&mut inner(), size)} />
+                <path class="stroke" d={if is_vain { strokes(&mut inner(), size) } else { String::new() }} />
+                { label(class, [middle, y + height + 16], caption) }
+            </g>
+        }
+    }
+
+    /// Where a second stands in the chart, and a share of the readers in thousandths.
+    fn x(&self, second: u32) -> i32 {
+        let [left, _, width, _] = self.layout.chart;
+        left + width * second as i32 / END_S as i32
+    }
+
+    fn y(&self, permille: u32) -> i32 {
+        let [_, top, _, height] = self.layout.chart;
+        top + height - height * permille as i32 / 1_000
+    }
+
+    /// A line over the seconds that have passed.
+    fn line(&self, part: fn(&Second) -> u32) -> String {
+        let n_passed = (self.at.0 / Tick::SECOND.0) as usize;
+        let passed = &self.run.seconds[..n_passed.clamp(1, self.run.seconds.len())];
+        let mut line = String::new();
+        for (at, seconds) in (0..).zip(passed.chunks(self.layout.step as usize)) {
+            let [some, all] = [part, |second: &Second| second.asked].map(|part| seconds.iter().map(part).sum::<u32>());
+            let y = self.y((u64::from(some) * 1_000 / u64::from(all.max(1))) as u32);
+            if at == 0 {
+                line = format!("M{} {y}", self.x(0));
+            }
+            line.push_str(&format!("L{} {y}", self.x(at * self.layout.step + seconds.len() as u32)));
+        }
+        line
+    }
+
+    fn chart(&self) -> Html {
+        let now = (self.at.0 / Tick::SECOND.0).max(1) as u32;
+        let (left, right, here) = (self.x(0), self.x(END_S), self.x(now));
+        let (top, bottom) = (self.y(1_000), self.y(0));
+        let in_time = self.line(|second| second.in_time);
+        let hits = self.line(|second| second.hits);
+        let emptied = self.x(EMPTIED_S);
+        let area = |to: i32| format!("{in_time}V{to}H{left}z");
+        let failing = trouble(self.run).filter(|(first, _)| now > first + END_S / 4);
+        let is_long = failing.is_some_and(|(_, end)| end.is_none());
+        html! {
+            <g class="over-time">
+                <path class="failed" d={area(top)} />
+                <path class="answered" d={area(bottom)} />
+                <path class="axis" d={format!("M{left} {top}H{right}M{left} {bottom}H{right}")} />
+                <path class="hits" d={hits} />
+                <path class="in-time" d={in_time} />
+                <path class="here" d={format!("M{here} {}V{bottom}", top - 6)} />
+                { label("end", [left - 6, top + 5], "100 %") }
+                { label("end", [left - 6, bottom + 5], "0") }
+                { self.names(now) }
+                if now >= EMPTIED_S {
+                    <path class="emptied" d={format!("M{emptied} {top}V{}", bottom + 6)} />
+                    { label("start", [emptied, bottom + 20], format!("{EMPTIED_S} s: {}", strings::EMPTIED)) }
+                }
+                if is_long {
+                    { label("bad", [(emptied + here) / 2, top + 24], strings::NO_ANSWER) }
+                }
+                { label("end", [right, bottom + 20], format!("{END_S} s")) }
+            </g>
+        }
+    }
+
+    /// The names of the lines, beside the playhead: ahead of it, or behind where there is no room.
+    fn names(&self, now: u32) -> Html {
+        let Second { asked, hits, in_time, .. } = *self.second;
+        let permille = |part: u32| (u64::from(part) * 1_000 / u64::from(asked.max(1))) as u32;
+        let is_late = now > END_S * 6 / 10;
+        let (x, class) = if is_late { (self.x(now) - 8, "end") } else { (self.x(now) + 8, "start") };
+        let name = |part: u32, caption: &'static str| label(class, [x, self.y(permille(part)) + 18], caption);
+        // Where nearly all answers are the cache's, the lines are one.
+        let is_apart = permille(in_time - hits) > 100;
+        html! {
+            <g>
+                { name(in_time, strings::IN_TIME) }
+                if is_apart {
+                    { name(hits, strings::HITS) }
+                }
+            </g>
+        }
+    }
+}

@@ -1,0 +1,41 @@
+//! The picture of the rules: what each of them answers of a hundred requests, and what it leaves to the database.
+
+use faultline_model::caching::Rule;
+use faultline_model::caching::hits::Counted;
+use yew::prelude::*;
+
+use super::strings;
+
+const ROW: i32 = 44;
+const TOP: i32 = 44;
+
+/// The picture; the chosen rule stands out.
+pub fn picture(rules: &[Counted], chosen: Rule, is_narrow: bool) -> Html {
+    // A card stands for two of a hundred requests, on a phone for four.
+    let (width, left, pitch, per_card) = if is_narrow { (360, 96, 8, 4) } else { (900, 140, 13, 2) };
+    let height = TOP + ROW * rules.len() as i32 + 6;
+    let row = |(at, counted): (usize, &Counted)| {
+        let (y, card, n) = (TOP + ROW * at as i32, pitch - 3, 100 / per_card);
+        let n_hits = (counted.ppm() as i32 + 5_000 * per_card) / (10_000 * per_card);
+        let cards = |from: i32, to: i32| -> String {
+            (from..to).map(|at| format!("M{} {y}h{card}v22h-{card}z", left + at * pitch)).collect()
+        };
+        let class = classes!("rule", (counted.rule == chosen).then_some("chosen"));
+        let (middle, right) = ((y + 17).to_string(), (left + n * pitch + 8).to_string());
+        html! {
+            <g key={at} {class}>
+                <text class="name" x={(left - 10).to_string()} y={middle.clone()}>{ strings::short(counted.rule) }</text>
+                <path class="full" d={cards(0, n_hits)} />
+                <path class="free" d={cards(n_hits, n)} />
+                <text class="share" x={right} y={middle}>{ strings::percent(counted.ppm()) }</text>
+            </g>
+        }
+    };
+    let class = if is_narrow { "rules narrow" } else { "rules" };
+    html! {
+        <svg {class} viewBox={format!("0 0 {width} {height}")} role="img" aria-label={strings::rules(rules)}>
+            <text class="head" x="10" y="22">{ if is_narrow { strings::RULES_SHORT } else { strings::RULES_SAID } }</text>
+            { for rules.iter().enumerate().map(row) }
+        </svg>
+    }
+}

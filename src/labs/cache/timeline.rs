@@ -1,0 +1,70 @@
+//! The morning as a film, so that a playhead can move through it: something happens in each second.
+
+use std::rc::Rc;
+
+use faultline_model::caching::morning::END_S;
+use faultline_model::history::Operation;
+use faultline_model::ids::MessageId;
+use faultline_model::step::Step;
+use faultline_model::tick::Tick;
+use faultline_model::trace::{Event, EventKind, Journey, Recording};
+
+use super::settings::END;
+use super::strings;
+use crate::viz::playback::trace_index::Film;
+
+/// The seconds of a morning, each an event. What happens in them, the picture says.
+struct Seconds(Vec<Event>);
+
+/// The film of every morning: all of them are as long.
+pub fn film() -> Rc<Film> {
+    let second =
+        |at: u32| Event { at: Tick(u64::from(at) * Tick::SECOND.0), what: EventKind::Noted { replica: 0, note: at } };
+    Film::of(Rc::new(Seconds((1..=END_S).map(second).collect())))
+}
+
+impl Recording for Seconds {
+    fn events(&self) -> &[Event] {
+        &self.0
+    }
+
+    fn journeys(&self) -> &[Journey] {
+        &[]
+    }
+
+    fn operations(&self) -> &[Operation] {
+        &[]
+    }
+
+    fn steps(&self) -> &[Step] {
+        &[]
+    }
+
+    fn n_replicas(&self) -> u8 {
+        0
+    }
+
+    fn n_clients(&self) -> u8 {
+        0
+    }
+
+    fn end(&self) -> Tick {
+        END
+    }
+
+    fn is_cut_short(&self) -> bool {
+        false
+    }
+
+    fn label(&self, _: MessageId) -> String {
+        String::new()
+    }
+
+    fn sentence(&self, event: &Event) -> String {
+        strings::seconds(event.at)
+    }
+
+    fn fingerprint(&self) -> String {
+        String::new()
+    }
+}

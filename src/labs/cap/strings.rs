@@ -1,0 +1,427 @@
+//! The lab's labels and sentences.
+
+use faultline_model::checks::{Finding, Property};
+use faultline_model::protocols::leaderless::Conflicts;
+
+use super::run::{All, CapRun, SideRun};
+use super::settings::{CapConfig, Show, Side, Story};
+use crate::lab_kit::sim::strings::{self, answered, median, slowest, span};
+
+pub const EACH: &str = "Ana and Ben each want";
+
+pub const STAGE: &str = "The same requests under each system";
+pub const FORK_HINT: &str =
+    "What you do happens at the time shown, in all systems. Later faults are removed. Later requests still run.";
+pub const SHOW: &str = "Systems";
+pub const STORY: &str = "Example";
+pub const NODES: &str = "Servers";
+
+pub const WRITE: &str = "Write x";
+pub const READ: &str = "Read x";
+pub const WITHDRAW: &str = "Withdraw 80";
+pub const READ_BALANCE: &str = "Read the balance";
+pub const ADD_TEA: &str = "Add tea";
+pub const ADD_JAM: &str = "Add jam";
+pub const READ_CART: &str = "Read the cart";
+
+pub const CA: &str = "“Consistent and available, please”";
+pub const CA_HINT: &str = "Every write waits for all servers, so any server can answer reads.";
+pub const ASK_FOR_CA: &str = "1. Ask for CA";
+pub const CUT_CA: &str = "2. Cut the network";
+
+pub const DELAY: &str = "A delay that looks like a cut";
+pub const DELAY_HINT: &str = "Here nothing is cut, and no message is lost. But a waiting server cannot tell a late message from a lost one. The time-out decides.";
+pub const TIMEOUT_SLIDER: &str = "Time-out";
+pub const SLOW_DOWN: &str = "Try slow messages without a cut";
+
+pub const PACELC: &str = "Without a cut: latency or consistency";
+pub const PACELC_HINT: &str = "PACELC (Abadi, 2012): if there is a partition, choose availability or consistency; else, choose latency or consistency. The formula holds if requests for the same key do not overlap.";
+pub const MEDIAN: &str = "Median answer";
+pub const SLOWEST: &str = "Slowest answer";
+pub const EXACT: &str = "By formula";
+
+pub const LEVELS: &str = "Weak, eventual, strong";
+pub const LEVELS_HINT: &str = "The same requests run under three promises. Weak: servers that missed a write never catch up. Eventual: they catch up later. Strong: a majority agrees first.";
+pub const RUN_LEVELS: &str = "Run the three side by side";
+pub const TIMES: &str = "Time";
+pub const LEVEL_COLUMNS: [&str; 6] = ["Promise", "Stale", "Answered", "Conflicts", "Median answer", "Converged"];
+
+pub const DEFINITIONS: &str = "C, A and P, exactly";
+pub const DEFINITIONS_HINT: &str = "In the theorem: Gilbert and Lynch, 2002.";
+pub const DEFINITION_COLUMNS: [&str; 5] = ["Word", "Loosely", "In the theorem", "CP, in this run", "AP, in this run"];
+pub const DEFINED: [[&str; 3]; 3] = [
+    ["Consistent", "everybody sees the same data at the same time", "linearizable: as if there were one copy"],
+    [
+        "Available",
+        "every request gets a response",
+        "every request received by a replica that does not fail is answered",
+    ],
+    ["Partition-tolerant", "it works even if the network is cut", "the network may lose any number of messages"],
+];
+
+pub const SYSTEMS: &str = "CP or AP: what real systems do";
+pub const SYSTEMS_HINT: &str = "The letters belong to a request and its settings, not to a product.";
+pub const SYSTEM_COLUMNS: [&str; 4] = ["System", "During a cut, by default", "What changes that", "Source"];
+pub const KNOWN: [[&str; 4]; 7] = [
+    [
+        "ZooKeeper",
+        "C: writes need a majority; any server answers reads, which may be old",
+        "sync before a read",
+        "Programmer’s Guide",
+    ],
+    [
+        "etcd",
+        "C: writes and reads need a majority",
+        "serializable reads (--consistency=s): any member answers",
+        "API guarantees",
+    ],
+    [
+        "HBase",
+        "C: one server per region; without it the region waits",
+        "Consistency.TIMELINE: read-only copies answer",
+        "Reference Guide",
+    ],
+    ["MongoDB, majority", "C: a primary without a majority steps down", "w: 1, or reading from secondaries", "Manual"],
+    ["Cassandra", "A at ONE: each side goes on, the later stamp wins", "QUORUM; SERIAL for one order", "Documentation"],
+    [
+        "DynamoDB",
+        "default reads may be old",
+        "ConsistentRead; global tables accept writes everywhere",
+        "Developer Guide",
+    ],
+    [
+        "Riak",
+        "A: stand-ins count, both sides go on",
+        "pr and pw count proper replicas only; allow_mult keeps siblings",
+        "Riak KV documentation",
+    ],
+];
+
+pub const SETTINGS: &str = "Settings";
+pub const LATENCY: &str = "Latency between servers";
+pub const LATENCY_HINT: &str = "5ms, 2ms..8ms, exp 5ms, lnkd-ssd, wan";
+pub const MERGE: &str = "AP: conflicting writes";
+pub const TIMEOUT: &str = "Time-out";
+pub const TIMEOUT_HINT: &str = "After this time, CP gives up, and AP treats a silent server as cut off.";
+pub const SYNC: &str = "AP: servers compare their data every";
+pub const SYNC_HINT: &str = "A time such as 50ms, or off. Hints are delivered in any case.";
+
+pub const GOAL_OPERATIONS: &str = "Requests";
+pub const GOAL_CUT: &str = "Milliseconds in which two servers cannot talk";
+pub const GOAL_IN_CUT: &str = "Requests during that time";
+pub const GOAL_CP_REFUSED: &str = "CP, requests without an answer";
+pub const GOAL_AP_REFUSED: &str = "AP, requests without an answer";
+pub const GOAL_CP_ANSWERED: &str = "CP, percent of received requests answered";
+pub const GOAL_CONFLICTS: &str = "AP, conflicting writes";
+pub const GOAL_LOST: &str = "AP, confirmed writes lost";
+pub const GOAL_STALE: &str = "AP, stale reads";
+pub const GOAL_CONVERGED: &str = "AP, all servers agree at the end";
+pub const GOAL_PAID_OUT: &str = "AP, paid out";
+pub const GOAL_CP_PAID_OUT: &str = "CP, paid out";
+pub const GOAL_SLOWEST: &str = "CP, the slowest answer in milliseconds";
+
+/// The name of a system.
+pub fn side(side: Side) -> &'static str {
+    match side {
+        Side::Cp => "CP",
+        Side::Ap => "AP",
+        Side::Ca => "CA",
+        Side::Weak => "Weak",
+        Side::Eventual => "Eventual",
+        Side::Strong => "Strong",
+    }
+}
+
+/// What a system does when it is cut off, above its picture: in a word that needs no lesson.
+pub fn heading(side: Side) -> &'static str {
+    match side {
+        Side::Cp => "Refuses if unsure",
+        Side::Ap => "Always answers",
+        side => self::side(side),
+    }
+}
+
+/// Which systems run side by side, for the list.
+pub fn show(show: Show) -> &'static str {
+    match show {
+        Show::Both => "one refuses, one always answers",
+        Show::Only(Side::Cp) => "the one that refuses (CP)",
+        Show::Only(Side::Ca) => "only “CA”",
+        Show::Only(_) => "the one that always answers (AP)",
+        Show::Levels => "weak, eventual, strong",
+    }
+}
+
+/// A story, for the list.
+pub fn story(story: Story) -> &'static str {
+    match story {
+        Story::Register => "a value",
+        Story::Bank => "a bank account",
+        Story::Cart => "a shopping cart",
+    }
+}
+
+/// What AP makes of conflicting writes, for the list.
+pub fn merge(merge: Conflicts) -> &'static str {
+    match merge {
+        Conflicts::LastWriteWins => "last write wins",
+        Conflicts::Siblings => "keep both, as siblings",
+        Conflicts::Merge => "merge them, if they are sets",
+    }
+}
+
+/// What a bank has paid: `160 paid out of 100`.
+pub fn paid(paid: u64, of: u64) -> String {
+    format!("{paid} paid out of {of}")
+}
+
+/// How a system serves its requests.
+pub fn protocol(config: &CapConfig, side: Side) -> String {
+    let n = config.nodes;
+    match side {
+        Side::Cp | Side::Strong => format!("{} of {n} servers must agree on each write and each read", n / 2 + 1),
+        Side::Ap | Side::Eventual => "any server answers alone, and later sends the others what they missed".to_owned(),
+        Side::Ca => format!("all {n} servers must take each write, and any server answers reads"),
+        Side::Weak => "any server answers alone, and the others never get what they missed".to_owned(),
+    }
+}
+
+/// The outcome as lines of text; what evidence is held against.
+pub fn report(config: &CapConfig, run: &CapRun) -> String {
+    let mut report = String::new();
+    for side_run in &run.sides {
+        let prefix = side(side_run.side);
+        for line in lines(config, side_run) {
+            report += prefix;
+            report += ": ";
+            report += &line;
+            report.push('\n');
+        }
+    }
+    report.pop();
+    report
+}
+
+fn lines(config: &CapConfig, run: &SideRun) -> Vec<String> {
+    let mut lines = vec![format!("Replicas: {}", config.nodes), format!("Protocol: {}", protocol(config, run.side))];
+    lines.extend(strings::outcome(&run.account.experiment));
+    lines.push(format!("Clients were answered: {}", answered(&run.account)));
+    lines.push(format!("Requests without an answer: {}", run.account.n_refused()));
+    lines.push(format!("Conflicts: {}", run.account.conflicts.len()));
+    lines.extend(run.account.conflicts.iter().map(|conflict| strings::conflict(conflict, run.account.operations())));
+    lines.push(format!("Median answer: {}", median(&run.account)));
+    lines.push(format!("Slowest answer: {}", slowest(&run.account)));
+    if config.story == Story::Bank {
+        lines.push(format!("Paid out: {}", run.paid_out()));
+    }
+    lines.push(format!("CAP: {}", kept(run)));
+    lines.extend(strings::log(&run.account.experiment));
+    lines
+}
+
+/// What a run came to, on a line.
+pub fn score(config: &CapConfig, run: &SideRun) -> String {
+    let mut score = format!(
+        "Whole run: {} answered · {} stale · {} {}",
+        answered(&run.account),
+        run.account.n_violations(Property::NoStaleRead),
+        run.account.conflicts.len(),
+        if run.account.conflicts.len() == 1 { "conflict" } else { "conflicts" }
+    );
+    if config.story == Story::Bank {
+        score += &format!(" · {} paid out", run.paid_out());
+    }
+    score
+}
+
+/// Which of the three a run kept.
+pub fn kept(run: &SideRun) -> String {
+    let kept = run.kept();
+    let consistent = match kept.is_consistent {
+        Finding::Holds => "consistent",
+        Finding::Violated => "not consistent",
+        Finding::Undecided => "consistency not decided",
+    };
+    let available = if kept.is_available { "available" } else { "not available" };
+    let cut = if kept.was_cut { "while the network was cut" } else { "and the network was never cut" };
+    format!("{consistent}, {available}, {cut}")
+}
+
+fn requests(n: usize) -> String {
+    if n == 1 { "1 request".to_owned() } else { format!("{n} requests") }
+}
+
+/// What became of the wish for both.
+pub fn ca(run: &SideRun) -> String {
+    let kept = run.kept();
+    let unanswered = requests(run.account.n_refused());
+    let differ = match run.account.experiment.breaks(Property::Converged) {
+        true => " The servers differ, because some writes reached only one side.",
+        false => "",
+    };
+    match (kept.was_cut, kept.is_consistent == Finding::Holds, kept.is_available) {
+        (false, true, true) => {
+            format!(
+                "Nothing is cut, so you get both. {} requests are answered, and no answer is wrong.",
+                answered(&run.account)
+            )
+        }
+        (false, ..) => format!("The system is {}.", self::kept(run)),
+        (true, true, true) => "The network is cut, but no request needed the other side.".to_owned(),
+        (true, true, false) => format!(
+            "The network is cut, and {unanswered} got no answer. So the system is not available, although nobody chose that.{differ}"
+        ),
+        (true, false, true) => {
+            format!(
+                "The network is cut, and the answers do not match a single copy. So the system is not consistent.{differ}"
+            )
+        }
+        (true, false, false) => format!(
+            "The network is cut, and the system loses both. {unanswered} got no answer, and the other answers do not match a single copy.{differ}"
+        ),
+    }
+}
+
+/// What the time-out made of a network in which nothing is cut.
+pub fn delay(config: &CapConfig, all: &All) -> String {
+    let (cp, timeout) = (&all.calm.0, span(config.timeout));
+    match cp.account.n_refused() {
+        0 => format!(
+            "CP answers {}. The slowest answer took {}, and the time-out is {timeout}.",
+            answered(&cp.account),
+            slowest(&cp.account)
+        ),
+        n => format!(
+            "CP does not answer {n} of {}. Its servers waited {timeout} for a majority, as they do in a cut. AP answers {}.",
+            requests(cp.account.shares.n_asked),
+            answered(&all.calm.1.account)
+        ),
+    }
+}
+
+/// What a run shows of C, of A and of P.
+pub fn shown(run: &SideRun) -> [String; 3] {
+    let consistent = match run.kept().is_consistent {
+        Finding::Holds => "linearizable",
+        Finding::Violated => "not linearizable",
+        Finding::Undecided => "not decided",
+    };
+    let shares = run.account.shares;
+    [
+        consistent.to_owned(),
+        format!(
+            "{} of {} received requests answered; clients count {}",
+            shares.n_received_answered,
+            shares.n_received,
+            answered(&run.account)
+        ),
+        format!("{} messages lost to the cut", run.n_cut()),
+    ]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::setting::Config;
+    use crate::lab_kit::sim::strings::{request, saw};
+    use expect_test::{Expect, expect};
+    use faultline_model::history::Operation;
+
+    fn all(query: &str) -> (CapConfig, All) {
+        let config = CapConfig::from_query(&crate::platform::query::from_readable(query)).0;
+        let all = All::of(&config);
+        (config, all)
+    }
+
+    /// A line a thought.
+    fn lines(text: &str) -> String {
+        text.replace(". ", ".\n").replace(": ", ":\n").replace("t, ", "t,\n")
+    }
+
+    #[test]
+    fn each_client_is_told_what_it_saw() {
+        let (_, all) = all("");
+        let answers = |run: &SideRun| -> Vec<String> {
+            let saw = |operation: &Operation| format!("{} → {}", request(operation), saw(&run.account, operation).1);
+            run.account.operations().iter().map(saw).collect()
+        };
+        let check = |run: &SideRun, expect: Expect| expect.assert_eq(&answers(run).join("\n"));
+        check(
+            &all.cp,
+            expect![[r#"
+            0 ms: c0 write x=1 → done · 22 ms
+            50 ms: c0 write x=2 → done · 22 ms
+            60 ms: c2 read x → ✗ refused · 52 ms
+            120 ms: c0 write x=3 → done · 22 ms
+            120 ms: c2 write x=4 → ✗ refused · 52 ms
+            330 ms: c0 read x → 3 · 22 ms
+            380 ms: c2 read x → 3 · 22 ms"#]],
+        );
+        check(
+            &all.ap,
+            expect![[r#"
+                0 ms: c0 write x=1 → done · 2 ms
+                50 ms: c0 write x=2 → done, and lost · 2 ms
+                60 ms: c2 read x → 1, stale · 2 ms
+                120 ms: c0 write x=3 → done, and lost · 2 ms
+                120 ms: c2 write x=4 → done · 2 ms
+                330 ms: c0 read x → 4 · 2 ms
+                380 ms: c2 read x → 4 · 2 ms"#]],
+        );
+    }
+
+    #[test]
+    fn asking_for_both_ends_with_the_first_cut() {
+        let check = |query: &str, expect: Expect| expect.assert_eq(&lines(&ca(&all(query).1.ca)));
+        check(
+            "do=0 write c0 x=1;20 read c1 x",
+            expect![[r#"
+                Nothing is cut,
+                so you get both.
+                2 of 2 requests are answered, and no answer is wrong."#]],
+        );
+        check(
+            "",
+            expect![[r#"
+                The network is cut,
+                and 3 requests got no answer.
+                So the system is not available, although nobody chose that.
+                The servers differ, because some writes reached only one side."#]],
+        );
+        check(
+            "do=0 write c0 x=1;30 partition r0 c0 | r1 r2 c1;40 write c0 x=2;100 read c0 x;110 read c1 x;120 read c0 x",
+            expect![[r#"
+                The network is cut,
+                and the system loses both.
+                1 request got no answer, and the other answers do not match a single copy.
+                The servers differ, because some writes reached only one side."#]],
+        );
+    }
+
+    #[test]
+    fn a_long_delay_is_refused_as_a_cut_is_unless_the_time_out_is_longer() {
+        let check = |query: &str, expect: Expect| {
+            let (config, all) = all(query);
+            expect.assert_eq(&lines(&delay(&config, &all)));
+        };
+        check(
+            "do=0 write c0 x=1",
+            expect![[r#"
+                CP answers 1 of 1.
+                The slowest answer took 22 ms, and the time-out is 50 ms."#]],
+        );
+        check(
+            "do=0 write c0 x=1&lat=20ms",
+            expect![[r#"
+                CP does not answer 1 of 1 request.
+                Its servers waited 50 ms for a majority, as they do in a cut.
+                AP answers 1 of 1."#]],
+        );
+        check(
+            "do=0 write c0 x=1&lat=20ms&timeout=100ms",
+            expect![[r#"
+                CP answers 1 of 1.
+                The slowest answer took 82 ms, and the time-out is 100 ms."#]],
+        );
+    }
+}

@@ -1,0 +1,311 @@
+//! The lab's labels and sentences.
+
+use faultline_model::history::{Operation, Value};
+use faultline_model::ids::Endpoint;
+use faultline_model::maths::throughput::{speedup, speedup_limit};
+use faultline_model::protocols::versions::Conflicts;
+use faultline_model::reign::{reigns, without_able_leader};
+use faultline_model::tick::Tick;
+use faultline_model::trace::Recording;
+
+use super::run::{FAMILIES, FamiliesRun, Family, MEASURES, Measure, count};
+use super::settings::FamiliesConfig;
+use super::snapshot::{City, Moment, Server};
+use crate::lab_kit::sim::client_stats::Account;
+use crate::lab_kit::sim::strings::{self, converged, median, slowest, span};
+use crate::ui::format::fixed;
+use crate::viz::strings::called;
+
+pub const STAGE: &str = "The same traffic under each family";
+pub const FORK_HINT: &str = "Each of the three data centres has one server and one client. What you do happens at the time shown, in all three systems. Later faults are removed. Later requests still run.";
+pub const WRITE_X: &str = "Write x";
+pub const READ_X: &str = "Read x";
+pub const ADD_TEA: &str = "Add tea to the cart";
+
+pub const COMPARED: &str = "Results";
+pub const COMPARED_HINT: &str = "Counted in the three runs above. A write is lost if the client was told “done”, but the servers that go on have neither it nor a newer write based on it.";
+pub const MEASURE: &str = "Measure";
+
+pub const SETTINGS: &str = "Settings";
+pub const BETWEEN: &str = "One-way delay between data centres";
+pub const LATENCY: &str = "Latency inside a data centre";
+pub const LATENCY_HINT: &str = "1ms, 1ms..4ms, exp 2ms, lnkd-ssd";
+pub const ACKS: &str = "One leader: synchronous followers";
+pub const FAILOVER: &str = "One leader: failover";
+pub const READ_QUORUM: &str = "No leader: replies a read needs (R)";
+pub const WRITE_QUORUM: &str = "No leader: confirmations a write needs (W)";
+pub const CONFLICTS: &str = "Several leaders or none: conflicting writes";
+
+pub const WHY: &str = "Why replicate at all?";
+pub const WHY_COLUMNS: [&str; 3] = ["Goal", "How copies help", "In this run, or by formula"];
+pub const THROUGHPUT: &str = "More replicas, more reads";
+pub const WRITES: &str = "Writes among all operations, in percent";
+pub const CLOSER: &str = "A closer look";
+pub const CLOSER_HINT: &str = "Each family has its own lab, with more settings and a timeline of every message:";
+pub const REPLICAS: &str = "Replicas";
+pub const THROUGHPUT_TABLE: &str = "Operations, compared with one replica";
+pub const WHOLE: &str = "Replicated: each has all data";
+pub const SHARDED: &str = "Sharded: each has a part";
+pub const THROUGHPUT_HINT: &str = "Each replica must do every write, but only its share of the reads. If a read costs as much as a write, n replicas do 1 ÷ (w + (1 − w)/n) times the work of one. This is Amdahl’s law, and the writes are the part that cannot be divided. It holds for one leader, several or none. Only sharding divides the writes.";
+
+pub const PEERS: &str = "A primary with replicas, or peers?";
+pub const PEER_COLUMNS: [&str; 4] =
+    ["What counts", "One leader (primary and replicas)", "Several leaders", "No leader (peers)"];
+pub const PEER_ROWS: [[&str; 4]; 6] = [
+    ["Who takes writes", "the leader", "one leader per data centre", "any replica, with a quorum"],
+    ["Order of writes", "one order, from the leader’s log", "none between data centres", "none"],
+    [
+        "If one crashes",
+        "follower: no effect; leader: failover",
+        "its clients go to another leader",
+        "no effect while a quorum is up",
+    ],
+    [
+        "Conflicting writes",
+        "only if two servers lead at once",
+        "when two clients write the same key",
+        "when two clients write the same key",
+    ],
+    ["A write waits for", "the leader’s data centre", "the client’s data centre", "the W-th fastest replica"],
+    ["Known examples", "PostgreSQL, MySQL, MongoDB", "CouchDB, PostgreSQL with BDR", "Cassandra, Riak"],
+];
+
+pub const LEADS: &str = "leads";
+
+/// What a server is called.
+pub fn letter(server: u8) -> String {
+    called(Endpoint::Replica(server))
+}
+
+/// What somebody is called.
+pub fn name(client: u8) -> String {
+    called(Endpoint::Client(client))
+}
+
+/// How long somebody has waited: `84 ms`.
+pub fn ms(wait: Tick) -> String {
+    format!("{} ms", wait.0 / 1_000)
+}
+
+/// What is said of a write that nobody has any more, though it was confirmed.
+pub fn lost(write: &Operation) -> String {
+    format!("{} is lost", written(write))
+}
+
+/// What is said of a read, such as `Got 1`, that missed a newer value.
+pub fn old(speech: &str) -> String {
+    speech.replacen("Got ", "Got old ", 1)
+}
+
+/// What is said of a write that another one has replaced.
+pub fn replaced(write: &Operation, by: &Value) -> String {
+    format!("{}, then {by}", written(write))
+}
+
+/// `x=2`, or for what adds to a value, what it adds.
+fn written(write: &Operation) -> String {
+    let about = write.action.about(write.key);
+    about.split_once(' ').map_or(about.as_str(), |(_, operand)| operand).to_owned()
+}
+
+/// What is wrong with a server, in a word or two; nothing for a sound one.
+pub fn trouble(server: &Server) -> String {
+    match server.cut_from.as_slice() {
+        _ if !server.is_up => "down".to_owned(),
+        [_, _, ..] => "cut off".to_owned(),
+        [other] => format!("cut: {}", letter(*other)),
+        [] if server.is_slow => "slow".to_owned(),
+        [] => String::new(),
+    }
+}
+
+/// A server in a sentence: `Server A leads and holds x=2`.
+pub fn server(id: u8, server: &Server) -> String {
+    let held: Vec<&str> = server.held.iter().map(|held| held.text.as_str()).collect();
+    let held = if held.is_empty() { "nothing".to_owned() } else { held.join(", ") };
+    let leads = if server.leads { " leads and" } else { "" };
+    let trouble = match trouble(server) {
+        none if none.is_empty() => none,
+        some => format!(" ({some})"),
+    };
+    format!("Server {}{trouble}{leads} holds {held}", letter(id))
+}
+
+/// Somebody in a sentence: `Ana, after 84 ms: Saved x=2`.
+pub fn person(city: &City, at: Tick) -> String {
+    match &city.asked {
+        None => format!("{} has not asked for anything", name(city.client)),
+        Some(asked) if asked.until.is_none() => {
+            format!("{} has waited {}: {}", name(city.client), ms(asked.waited(at)), asked.says)
+        }
+        Some(asked) => format!("{}, after {}: {}", name(city.client), ms(asked.waited(at)), asked.says),
+    }
+}
+
+/// The whole picture, for who does not see it.
+pub fn picture(moment: &Moment, at: Tick) -> String {
+    let people = moment.cities.iter().filter(|city| city.asked.is_some()).map(|city| person(city, at));
+    let servers = (0..).zip(&moment.cities).map(|(id, city)| server(id, &city.server));
+    people.chain(servers).collect::<Vec<_>>().join(". ") + "."
+}
+
+/// The name of a family.
+pub fn family(family: Family) -> &'static str {
+    match family {
+        Family::SingleLeader => "One leader",
+        Family::MultiLeader => "Several leaders",
+        Family::Leaderless => "No leader",
+    }
+}
+
+/// How a family serves its requests.
+pub fn protocol(config: &FamiliesConfig, family: Family) -> String {
+    let FamiliesConfig { acks, r, w, .. } = config;
+    match family {
+        Family::SingleLeader => {
+            let held = match acks {
+                0 => String::new(),
+                1 => ", and waits for one copy".to_owned(),
+                n => format!(", and waits for {n} copies"),
+            };
+            format!("A takes all writes{held}")
+        }
+        Family::MultiLeader => "each server leads in its data centre and updates the others later".to_owned(),
+        Family::Leaderless if r == w => format!("any server takes requests, and waits for {r} of three"),
+        Family::Leaderless => format!("any server takes requests: a read waits for {r} of three, a write for {w}"),
+    }
+}
+
+/// What a measure is called.
+pub fn measure(measure: Measure) -> &'static str {
+    match measure {
+        Measure::Refused => "Requests without an answer",
+        Measure::Downtime => "Time without a working leader",
+        Measure::Lost => "Acknowledged writes lost",
+        Measure::StaleReads => "Stale reads",
+        Measure::Conflicts => "Conflicting writes",
+        Measure::Median => "Median answer",
+        Measure::Slowest => "Slowest answer",
+        Measure::Converged => "Converged in the end",
+    }
+}
+
+/// What a measure comes to under a family.
+pub fn value(config: &FamiliesConfig, of: Family, side: &Account, measure: Measure) -> String {
+    match (measure, count(side, measure)) {
+        (_, Some(count)) => count.to_string(),
+        (Measure::Median, _) => median(side),
+        (Measure::Slowest, _) => slowest(side),
+        (Measure::Downtime, _) => downtime(config, of, &*side.experiment.recording),
+        _ => converged(side).to_owned(),
+    }
+}
+
+/// How long nobody led who reached the followers that must confirm a write; without leaders nobody has to.
+fn downtime(config: &FamiliesConfig, of: Family, recording: &dyn Recording) -> String {
+    let n_needed = if of == Family::SingleLeader { config.acks + 1 } else { 1 };
+    match reigns(recording).is_empty() {
+        true => "needs no leader".to_owned(),
+        false => span(without_able_leader(recording, n_needed, recording.end())),
+    }
+}
+
+/// What becomes of conflicting writes, for the list.
+pub fn conflicts(conflicts: Conflicts) -> &'static str {
+    match conflicts {
+        Conflicts::LastWriteWins => "last write wins",
+        Conflicts::Siblings => "keep both, as siblings",
+        Conflicts::Merge => "merge them",
+    }
+}
+
+/// What a switch says.
+pub fn switch(is_on: bool) -> &'static str {
+    if is_on { "on" } else { "off" }
+}
+
+/// Why anybody replicates: the wish, what a copy brings, and the proof.
+pub fn why(config: &FamiliesConfig, run: &FamiliesRun) -> [[String; 3]; 3] {
+    let near =
+        format!("several leaders {}, one leader {} (median answer)", median(&run.sides[1]), median(&run.sides[0]));
+    let survive = format!(
+        "without an answer: {}",
+        FAMILIES
+            .iter()
+            .zip(&run.sides)
+            .map(|(of, side)| format!("{} {}", family(*of).to_ascii_lowercase(), side.n_refused()))
+            .collect::<Vec<_>>()
+            .join(", ")
+    );
+    let most = speedup_limit(config.writes).map(|limit| format!("; the limit is {}", fixed(limit, 2)));
+    let reads = format!("3 replicas do {} times the work of one{}", times(config, 3), most.unwrap_or_default());
+    [
+        ["Fast answers everywhere".to_owned(), "a server nearby answers".to_owned(), near],
+        ["Survive failures".to_owned(), "another server answers".to_owned(), survive],
+        ["More reads".to_owned(), "they share the reads, but not the writes".to_owned(), reads],
+    ]
+}
+
+/// How many times what one replica manages so many do.
+pub fn times(config: &FamiliesConfig, n: u32) -> String {
+    fixed(speedup(n, config.writes), 2)
+}
+
+/// What no number of replicas exceeds.
+pub fn limit(config: &FamiliesConfig) -> String {
+    speedup_limit(config.writes).map_or_else(|| "no limit".to_owned(), |limit| fixed(limit, 2))
+}
+
+/// What the throughput comes to, in a sentence.
+pub fn throughput(config: &FamiliesConfig) -> String {
+    let bound = match speedup_limit(config.writes) {
+        Some(limit) => format!("and no number of replicas does more than {} times", fixed(limit, 2)),
+        None => "and each further replica adds as much".to_owned(),
+    };
+    format!(
+        "With {} % writes, 3 replicas do {} times the work of one, 10 do {} times, {bound}.",
+        config.writes,
+        times(config, 3),
+        times(config, 10)
+    )
+}
+
+/// The outcome as lines of text; what evidence is held against. Each family's lines begin with its name.
+pub fn report(config: &FamiliesConfig, run: &FamiliesRun) -> String {
+    let mut lines = vec![
+        format!("Between data centres: {}", span(config.between)),
+        format!("Throughput of 3 replicas: {}", times(config, 3)),
+        format!("Throughput of 10 replicas: {}", times(config, 10)),
+        format!("Throughput at most: {}", limit(config)),
+    ];
+    for (of, side) in FAMILIES.into_iter().zip(&run.sides) {
+        let mut family_lines = vec![protocol(config, of)];
+        family_lines.extend(MEASURES.map(|by| format!("{}: {}", measure(by), value(config, of, side, by))));
+        family_lines.extend(side.conflicts.iter().map(|conflict| strings::conflict(conflict, side.operations())));
+        family_lines.extend(strings::outcome(&side.experiment));
+        family_lines.extend(strings::log(&side.experiment));
+        lines.extend(family_lines.into_iter().map(|line| format!("{}: {line}", family(of))));
+    }
+    // Authors write plain spaces.
+    lines.join("\n").replace('\u{a0}', " ")
+}
+
+// What the conditions of challenges ask.
+
+pub fn goal(of: Family, by: Measure, is_max: bool, limit: usize, now: usize) -> String {
+    let relation = if is_max { strings::AT_MOST } else { strings::AT_LEAST };
+    strings::goal(
+        &format!("{}, {}", family(of), measure(by).to_ascii_lowercase()),
+        relation,
+        &limit.to_string(),
+        &now.to_string(),
+    )
+}
+
+pub fn goal_between(least: &str) -> String {
+    format!("Data centres at least {least} apart, one way")
+}
+
+pub fn goal_writes(least: usize, now: usize) -> String {
+    strings::goal("Writes", strings::AT_LEAST, &least.to_string(), &now.to_string())
+}

@@ -1,0 +1,360 @@
+//! The picture of a family: three cities, with a person and a server in each. Beside everybody stands how long the
+//! answer has taken, as a bar. All bars of a run have one scale, so the families are compared by looking.
+//!
+//! Messages between cities go along a cable beside the servers. Where there is little room the cities stand side by
+//! side, and the families below each other.
+
+use faultline_model::ids::Endpoint;
+use faultline_model::tick::Tick;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::settings::SITES;
+use super::snapshot::{Asked, City, Feeling, Held, Moment, Server};
+use super::strings;
+use crate::lab_kit::sim::replay::System;
+use crate::platform::browser::IS_LIVE;
+use crate::viz::avatar::{Mood, person};
+use crate::viz::cluster::controls::Desk;
+use crate::viz::cluster::layout::{Layout, Place, Size};
+use crate::viz::cluster::{briefly, fitting, still_marks};
+use crate::viz::playback::Playhead;
+use crate::viz::primitives::{machine, text};
+
+/// The room of a picture.
+const WIDE: Size = Size { width: 272, height: 432 };
+const SMALL: Size = Size { width: 358, height: 106 };
+
+/// Where the parts of a city stand, in units of the picture.
+#[derive(Debug, Clone, Copy)]
+struct Plan {
+    is_small: bool,
+    face: [i32; 2],
+    /// The upper left corner of the bar, and how long and how high it may be.
+    bar: [i32; 2],
+    room: [i32; 2],
+    /// Where the cable of the city's server meets the others.
+    cable: [i32; 2],
+    server: [i32; 2],
+    half: [i32; 2],
+}
+
+impl Plan {
+    fn of(city: u8, is_small: bool) -> Plan {
+        if is_small {
+            let x = 119 * i32::from(city);
+            return Plan {
+                is_small,
+                face: [x + 19, 24],
+                bar: [x + 40, 17],
+                room: [70, 8],
+                cable: [x + 60, 56],
+                server: [x + 60, 86],
+                half: [54, 14],
+            };
+        }
+        let y = 66 + 146 * i32::from(city);
+        Plan {
+            is_small,
+            face: [34, y - 5],
+            bar: [72, y - 8],
+            room: [82, 14],
+            cable: [177, y],
+            server: [231, y],
+            half: [34, 33],
+        }
+    }
+
+    fn size(is_small: bool) -> Size {
+        if is_small { SMALL } else { WIDE }
+    }
+
+    /// The size of its letters: large for numbers, small for the rest.
+    fn letters(&self) -> [i32; 2] {
+        if self.is_small { [14, 13] } else { [19, 15] }
+    }
+
+    /// How long the bar of a wait is, where the longest one has all the room.
+    fn length(&self, wait: Tick, longest: Tick) -> i32 {
+        let share = wait.0 * self.room[0] as u64 / longest.0.max(1);
+        (share as i32).clamp(2, self.room[0])
+    }
+}
+
+/// The longest that anybody waits in a run, whatever the family.
+pub fn longest(systems: &[System]) -> Tick {
+    let waits = systems.iter().flat_map(|system| {
+        let end = system.film.end();
+        let operations = system.film.recording().operations().iter();
+        operations.map(move |operation| Tick(operation.returned.unwrap_or(end).0.saturating_sub(operation.invoked.0)))
+    });
+    waits.max().unwrap_or_default()
+}
+
+/// Where everybody stands, and so the ways of the messages.
+pub fn layout(n_clients: u8, is_small: bool) -> Layout {
+    let spot = |endpoint, [x, y]: [i32; 2]| Place { endpoint, x, y, half_width: 0, half_height: 0, port: 0 };
+    let server = |id: u8| spot(Endpoint::Replica(id), Plan::of(id, is_small).cable);
+    let client = |id: u8| spot(Endpoint::Client(id), Plan::of(id % SITES, is_small).face);
+    let places = (0..SITES).map(server).chain((0..n_clients).map(client)).collect();
+    Layout { size: Plan::size(is_small), places, n_replicas: SITES, frames: Vec::new() }
+}
+
+/// What a picture is drawn from, besides its moment.
+pub struct View<'a> {
+    pub name: &'static str,
+    pub at: Tick,
+    /// See [`longest`].
+    pub longest: Tick,
+    pub is_small: bool,
+    pub desk: &'a Desk,
+    /// What moves the bars of those who wait, if anything does.
+    pub playhead: Option<&'a Playhead>,
+}
+
+/// Draws a family at a moment. `marks` are the messages, where the picture shows them itself.
+pub fn picture(moment: &Moment, view: &View, marks: Html) -> Html {
+    let Size { width, height } = Plan::size(view.is_small);
+    let label = format!("{}. {}", view.name, strings::picture(moment, view.at));
+    let class = classes!("cluster-picture", "people-picture", "family-picture", view.desk.cut().map(|_| "cutting"));
+    html! {
+        <svg {class} role="img" aria-label={label} viewBox={format!("0 0 {width} {height}")}>
+            { parts(moment, view) }
+            { marks }
+        </svg>
+    }
+}
+
+/// The families of a run at a time, each under its name, to look at.
+pub fn beside_each_other(systems: &[System], at: Tick, is_small: bool) -> Html {
+    /// The room for a name.
+    const NAME: i32 = 28;
+    let (size, longest, desk) = (Plan::size(is_small), longest(systems), Desk::default());
+    // A gap between those side by side.
+    let [step_x, step_y] = if is_small { [0, size.height + NAME] } else { [size.width + 20, 0] };
+    let one = |(nth, system): (i32, &System)| {
+        system.experiment.verdicts();
+        let moment = Moment::of(system, at);
+        let view = View { name: system.name, at, longest, is_small, desk: &desk, playhead: None };
+        let layout = layout(system.film.recording().n_clients(), is_small);
+        let transform = format!("translate({} {})", nth * step_x, nth * step_y + NAME);
+        html! {
+            <g key={nth} {transform}>
+                { text("start", [8, -8], if is_small { 15 } else { 19 }, system.name) }
+                { parts(&moment, &view) }
+                { still_marks(&system.film, system.kinds, &layout, at) }
+            </g>
+        }
+    };
+    let n = systems.len() as i32 - 1;
+    let (width, height) = (size.width + n * step_x, size.height + NAME + n * step_y);
+    let names: Vec<&str> = systems.iter().map(|system| system.name).collect();
+    html! {
+        <svg class="cluster-picture people-picture family-picture" role="img"
+            aria-label={format!("{}: {}", strings::STAGE, names.join(", "))} viewBox={format!("0 0 {width} {height}")}>
+            { for (0..).zip(systems).map(one) }
+        </svg>
+    }
+}
+
+/// The picture without its frame.
+fn parts(moment: &Moment, view: &View) -> Html {
+    let line = view.desk.cut().and_then(|cut| cut.line);
+    let line = line.map_or_else(String::new, |[(x0, y0), (x1, y1)]| format!("M{x0} {y0}L{x1} {y1}"));
+    html! {
+        <>
+            <path class="wire" d={wire(view.is_small)} />
+            { for (0..).zip(&moment.cities).map(|(id, city)| drawn_city(id, city, view)) }
+            <g class="links"><path class="drawn" d={line} /></g>
+        </>
+    }
+}
+
+/// The cable between the cities, with its way to each server.
+fn wire(is_small: bool) -> String {
+    let [first, .., last] = [0, 1, SITES - 1].map(|city| Plan::of(city, is_small));
+    let mut d = format!("M{} {}L{} {}", first.cable[0], first.cable[1], last.cable[0], last.cable[1]);
+    for Plan { cable: [x, y], server, half, .. } in (0..SITES).map(|city| Plan::of(city, is_small)) {
+        d += &match is_small {
+            true => format!("M{x} {y}V{}", server[1] - half[1]),
+            false => format!("M{x} {y}H{}", server[0] - half[0]),
+        };
+    }
+    d
+}
+
+fn drawn_city(id: u8, city: &City, view: &View) -> Html {
+    let plan = Plan::of(id, view.is_small);
+    html! {
+        <g key={id} class="city">
+            { somebody(&plan, city, view) }
+            { machine_of(&plan, id, &city.server, view.desk) }
+        </g>
+    }
+}
+
+/// Somebody with the wait. Who has not asked for anything stands aside.
+fn somebody(plan: &Plan, city: &City, view: &View) -> Html {
+    let (pick, class, side) = view.desk.standing(Endpoint::Client(city.client));
+    let mood = match city.asked.as_ref().map(|asked| asked.feeling) {
+        None | Some(Feeling::Waits) => Mood::Calm,
+        Some(Feeling::Fine) => Mood::Good,
+        Some(Feeling::Unanswered | Feeling::Wronged) => Mood::Bad,
+    };
+    let [x, y] = plan.face;
+    let scale = if plan.is_small { ".42" } else { ".78" };
+    let name = if plan.is_small { String::new() } else { strings::name(city.client) };
+    html! {
+        <g class={classes!(class, city.asked.is_none().then_some("aside"))} data-pick={pick}>
+            <title>{ strings::person(city, view.at) }</title>
+            { person(city.client, plan.face, scale, mood) }
+            { text("", [x, y + 51], 15, name) }
+            { text("side", [x, y - 4], 17, side) }
+            { for city.asked.as_ref().map(|asked| waiting(plan, asked, view)) }
+        </g>
+    }
+}
+
+/// How long somebody has waited, to scale, and what came of it.
+fn waiting(plan: &Plan, asked: &Asked, view: &View) -> Html {
+    let ([x, y], [_, height], [large, small]) = (plan.bar, plan.room, plan.letters());
+    let class = match asked.feeling {
+        Feeling::Waits => "wait",
+        Feeling::Fine => "wait over",
+        Feeling::Unanswered | Feeling::Wronged => "wait over bad",
+    };
+    let (waited, above, below) = (asked.waited(view.at), y - if plan.is_small { 4 } else { 9 }, y + height + small);
+    let length = plan.length(waited, view.longest);
+    let bar = |node: NodeRef| {
+        html! {
+            <rect ref={node} class="bar" x={x.to_string()} y={y.to_string()} width={length.to_string()}
+                height={height.to_string()} />
+        }
+    };
+    let speech = text("start said", [x, below], small, briefly(&asked.says, 12));
+    let playhead = view.playhead.filter(|_| IS_LIVE && asked.feeling == Feeling::Waits);
+    if let Some(playhead) = playhead {
+        let (rect, number) = (NodeRef::default(), NodeRef::default());
+        grow(playhead, [&rect, &number], asked.clone(), *plan, view.longest);
+        return html! {
+            <g key="waits" {class}>
+                { bar(rect) }
+                <text ref={number} class="start" x={x.to_string()} y={above.to_string()}
+                    font-size={large.to_string()} />
+                { speech }
+            </g>
+        };
+    }
+    let crack = match asked.feeling {
+        Feeling::Unanswered => {
+            html! { <path class="crack" d={crack([x + length, y + height / 2], plan.is_small)} /> }
+        }
+        _ => Html::default(),
+    };
+    html! {
+        <g key="waited" {class}>
+            { bar(NodeRef::default()) }
+            { text("start", [x, above], large, strings::ms(waited)) }
+            { speech }
+            { crack }
+        </g>
+    }
+}
+
+/// Lets a bar and its number grow while the run plays.
+fn grow(playhead: &Playhead, [rect, number]: [&NodeRef; 2], asked: Asked, plan: Plan, longest: Tick) {
+    let (rect, number) = (rect.clone(), number.clone());
+    playhead.watch(move |at, _| {
+        let waited = asked.waited(at);
+        if let Some(rect) = rect.cast::<Element>() {
+            // Fails for names that no attribute can have.
+            let _ = rect.set_attribute("width", &plan.length(waited, longest).to_string());
+        }
+        if let Some(number) = number.get() {
+            number.set_text_content(Some(&strings::ms(waited)));
+        }
+    });
+}
+
+/// What is broken ends here.
+fn crack([x, y]: [i32; 2], is_small: bool) -> String {
+    if is_small {
+        format!("M{} {}l-5 8 7 2-5 8", x + 3, y - 9)
+    } else {
+        format!("M{} {}l-8 14 11 4-8 14", x + 5, y - 16)
+    }
+}
+
+/// A server with what it holds. Who leads has a second frame.
+fn machine_of(plan: &Plan, id: u8, server: &Server, desk: &Desk) -> Html {
+    let (pick, class, side) = desk.standing(Endpoint::Replica(id));
+    let ([x, y], [half_width, half_height]) = (plan.server, plan.half);
+    let (left, top) = (x - half_width, y - half_height);
+    let around = if plan.is_small { 4 } else { 6 };
+    let leads = server.leads.then(|| {
+        html! {
+            <rect class="leads" x={(left - around).to_string()} y={(top - around).to_string()} rx="5"
+                width={(2 * (half_width + around)).to_string()} height={(2 * (half_height + around)).to_string()} />
+        }
+    });
+    let (size, name_at) = if plan.is_small { (19, [left + 13, y + 7]) } else { (24, [left + 15, y + 8]) };
+    let note = strings::trouble(server);
+    let is_note = !note.is_empty();
+    let note = match (plan.is_small, is_note) {
+        (true, true) => text("start note", [left + 24, y + 5], 12, note),
+        (true, false) => Html::default(),
+        (false, true) => text("note", [x, y + half_height + 20], 15, note),
+        (false, false) => text("rank", [x, top - 12], 14, if server.leads { strings::LEADS } else { "" }),
+    };
+    html! {
+        <g class={classes!("server", class, (!server.is_up).then_some("down"))} data-pick={pick}>
+            <title>{ strings::server(id, server) }</title>
+            { for leads }
+            { machine([x, y], [2 * half_width, 2 * half_height]) }
+            { text("called", name_at, size, strings::letter(id)) }
+            if server.is_up {
+                { shelf(plan, server, is_note) }
+            } else {
+                <path class="crack" d={crack([x + if plan.is_small { 26 } else { 8 }, y], plan.is_small)} />
+            }
+            { note }
+            { text("side", [left, top + 5], 17, side) }
+        </g>
+    }
+}
+
+/// What a server holds: cards, the older ones dashed.
+fn shelf(plan: &Plan, server: &Server, has_note: bool) -> Html {
+    let ([x, y], [half_width, _]) = (plan.server, plan.half);
+    let right = x + half_width - 5;
+    if let [only] = server.held.as_slice()
+        && only.text.chars().count() <= 2
+    {
+        let size = if plan.is_small { 21 } else { 28 };
+        return card([right - size / 2 - 1, y], [size, size], size * 7 / 10, &only.text, only.is_old);
+    }
+    // One below the other; where there is little room, side by side.
+    let n = server.held.len().min(if plan.is_small && has_note { 1 } else { 3 }) as i32;
+    let longest = server.held.iter().map(|held| held.text.chars().count()).max().unwrap_or_default() as i32;
+    let (room, height, letters) = if plan.is_small { (80 / n.max(1) - 2, 19, 12) } else { (41, 18, 13) };
+    let width = (longest * letters / 2 + 7).min(room);
+    let card_at = |(nth, held): (i32, &Held)| {
+        let at = match plan.is_small {
+            true => [right - width / 2 - (n - 1 - nth) * (width + 2), y],
+            false => [right - width / 2 + 1, y - (n - 1) * (height + 2) / 2 + nth * (height + 2)],
+        };
+        html! { <g key={nth}>{ card(at, [width, height], letters, &held.text, held.is_old) }</g> }
+    };
+    html! { <>{ for (0..n).zip(&server.held).map(card_at) }</> }
+}
+
+fn card([x, y]: [i32; 2], [width, height]: [i32; 2], letters: i32, label: &str, is_old: bool) -> Html {
+    let n_max = (width / (letters / 2)).max(2) as usize;
+    html! {
+        <g class={if is_old { "value old" } else { "value" }}>
+            <rect x={(x - width / 2).to_string()} y={(y - height / 2).to_string()} width={width.to_string()}
+                height={height.to_string()} rx="3" />
+            { text("", [x, y + letters * 7 / 20], letters, fitting(label, "=", n_max)) }
+        </g>
+    }
+}

@@ -1,0 +1,75 @@
+//! The picture of a long message with its checksum, as SVG: rows of tiny bits, and those that CRC-32 misses.
+
+use faultline_model::codes::{Code, N_BITS};
+use yew::prelude::*;
+
+use super::run::hidden;
+use super::strings;
+use crate::viz::primitives::text;
+
+/// How far the map of a long message reaches down, where it begins, and the room for a bit.
+struct Map {
+    size: [i32; 2],
+    top: i32,
+    left: i32,
+    pitch: [i32; 2],
+    type_size: i32,
+}
+
+/// So many bits stand in a row of a long message.
+const ROW: u32 = N_BITS;
+
+/// The picture.
+pub fn drawing(length: u32, is_narrow: bool) -> Html {
+    let n = length + Code::Crc.n_check();
+    let n_rows = n.div_ceil(ROW) as i32;
+    let map = match is_narrow {
+        true => Map { size: [390, 480], top: 40, left: 35, pitch: [5, (370 / n_rows).min(6)], type_size: 13 },
+        false => Map { size: [900, 560], top: 60, left: 66, pitch: [12, (420 / n_rows).min(12)], type_size: 20 },
+    };
+    let [width, height] = map.size;
+    let [shown, noticed, missed] = strings::long(length);
+    let hidden = hidden(length).unwrap_or_default();
+    let line = map.type_size * 4 / 3;
+    let below = map.top + map.pitch[1] * n_rows + line * 3 / 2;
+    html! {
+        <svg class="people-picture flips-picture" role="img" aria-label={format!("{shown}. {noticed} {missed}")}
+            viewBox={format!("0 0 {width} {height}")}>
+            { text("start soft", [map.left, map.top - line], map.type_size, shown) }
+            { map.bits("cells", 0, length) }
+            { map.bits("cells check", length, n) }
+            { for hidden.iter().map(|place| map.mark(n - 1 - place)) }
+            { text("start good", [map.left, below], map.type_size, noticed) }
+            { text("start bad", [map.left, below + line], map.type_size, missed) }
+        </svg>
+    }
+}
+
+impl Map {
+    /// Bits in a row, from one up to another: a dashed line.
+    fn bits(&self, class: &'static str, from: u32, to: u32) -> Html {
+        let [wide, high] = self.pitch;
+        let row = |row: u32| {
+            let (start, end) = (from.max(row * ROW), to.min((row + 1) * ROW));
+            let x = self.left + wide * (start % ROW) as i32;
+            format!("M{x} {}h{}", self.y(row), wide * (end - start) as i32)
+        };
+        let d: String = (from / ROW..to.div_ceil(ROW)).map(row).collect();
+        let gap = (wide / 4).max(1);
+        html! {
+            <path {class} {d} stroke-width={(high * 3 / 4).max(1).to_string()}
+                stroke-dasharray={format!("{} {gap}", wide - gap)} />
+        }
+    }
+
+    fn y(&self, row: u32) -> i32 {
+        self.top + self.pitch[1] * row as i32 + self.pitch[1] / 2
+    }
+
+    /// A changed bit.
+    fn mark(&self, bit: u32) -> Html {
+        let x = self.left + self.pitch[0] * (bit % ROW) as i32 + self.pitch[0] / 2;
+        let [x, y] = [x, self.y(bit / ROW)].map(|n| n.to_string());
+        html! { <circle key={bit} class="flipped" cx={x} cy={y} r={(self.type_size / 3).to_string()} /> }
+    }
+}

@@ -1,0 +1,207 @@
+//! The lab's labels, and its outcome in sentences.
+
+use faultline_model::codes::{CODES, CheckOutcome, Code, N_CHARACTERS};
+use faultline_model::maths::codes::Part;
+
+use super::run::{Judged, hidden, judged};
+use super::settings::{FlipsConfig, is_shown};
+use crate::ui::format::{fixed, grouped};
+
+pub const STAGE: &str = "What arrives";
+pub const CONTROLS: &str = "Story and verdicts";
+pub const BITS: &str = "Bits of the message. Arrow keys move, Enter changes a bit.";
+pub const RESTORE: &str = "Undo all changes to the bits";
+pub const SENT: &str = "Sent";
+pub const ARRIVES: &str = "Arrives";
+pub const READS: &str = "The bank reads";
+pub const FOOLED: &str = "Fooled in";
+pub const ASKS: &str = "asks again";
+pub const WAYS: &str = "All ways";
+pub const WAYS_HINT: &str = "What comes of all ways to change as many bits, check bits included. A range is the 95 % \
+    interval of 10,000 random ways; everything else is exact.";
+pub const WAYS_HEAD: [&str; 5] = ["Check", "Extra bits", "Repaired", "Noticed", "Fooled"];
+pub const LONG: &str = "Long messages";
+pub const LONG_HINT: &str = "The longest message, in bits, in which the checksum notices every change of so many bits. \
+    CRC-32 protects Ethernet and zip files, CRC-32C the file systems ext4 and Btrfs.";
+pub const LONG_HEAD: [&str; 3] = ["Changed bits", "CRC-32", "CRC-32C"];
+pub const SETTINGS: &str = "Settings";
+pub const RESET: &str = "Start over";
+
+pub const MESSAGE_LABEL: &str = "Message";
+pub const MESSAGE_HINT: &str = "Up to 8 English letters, digits and signs.";
+pub const FLIPS_LABEL: &str = "Changed bits";
+pub const LOST_LABEL: &str = "Last characters that never arrive";
+pub const LENGTH_LABEL: &str = "Length of the message in bits";
+
+/// A code, as people call it.
+pub fn code(code: Code) -> &'static str {
+    match code {
+        Code::Parity => "Parity bit",
+        Code::Sum => "Sum",
+        Code::Crc => "CRC-32",
+        Code::Hamming => "ECC memory",
+        Code::ReedSolomon => "Reed–Solomon",
+    }
+}
+
+/// What a receiver says.
+pub fn verdict(outcome: CheckOutcome) -> &'static str {
+    match outcome {
+        CheckOutcome::Unchanged | CheckOutcome::Unnoticed => "nothing is wrong",
+        CheckOutcome::Noticed => "something is wrong",
+        CheckOutcome::Repaired => "repaired",
+        CheckOutcome::Misrepaired => "repaired, wrongly",
+    }
+}
+
+/// A character as it is shown. Many changed ones are none that can be seen.
+pub fn character(byte: u8) -> char {
+    if is_shown(&byte) { char::from(byte) } else { '·' }
+}
+
+/// A character by itself, where a space would be nothing.
+pub fn letter(byte: u8) -> String {
+    if byte == b' ' { '␣' } else { character(byte) }.to_string()
+}
+
+/// A message as it is shown.
+pub fn message(message: u64) -> String {
+    message.to_be_bytes().map(character).iter().collect::<String>().trim_end().to_owned()
+}
+
+/// What arrives, with a gap for each character that does not.
+pub fn arriving(config: &FlipsConfig) -> String {
+    let all = (config.message ^ config.flips).to_be_bytes().map(character);
+    let n = (N_CHARACTERS - u32::from(config.lost)) as usize;
+    let gaps = std::iter::repeat_n('_', usize::from(config.lost));
+    all[..n].iter().copied().chain(gaps).collect::<String>().trim_end().to_owned()
+}
+
+/// A part of all ways: `76.0 %`, or the interval of a sample.
+pub fn part(part: Part) -> String {
+    let percent = |share: f64, decimals| fixed(share * 100.0, decimals);
+    match part {
+        Part::Exact(share) if share == 0.0 || share == 1.0 => format!("{} %", percent(share, 0)),
+        Part::Exact(share) => format!("{} %", percent(share, 1)),
+        Part::Sampled(sample) => {
+            let (low, high) = sample.interval95();
+            format!("{}–{} %", percent(low.up, 2), percent(high.up, 2))
+        }
+    }
+}
+
+/// `1 bit`, `2 bits`.
+pub fn bits(n: u32) -> String {
+    format!("{} bit{}", grouped(n.into()), if n == 1 { "" } else { "s" })
+}
+
+/// What the figures beside the verdicts are about.
+pub fn ways(config: &FlipsConfig) -> String {
+    format!("of all ways to change {}", bits(config.arriving_flips().count_ones()))
+}
+
+/// A verdict with the sign that says whether it is right.
+pub fn signed(outcome: CheckOutcome) -> String {
+    let sign = match outcome {
+        CheckOutcome::Unchanged | CheckOutcome::Repaired => '✓',
+        CheckOutcome::Noticed => '!',
+        CheckOutcome::Unnoticed | CheckOutcome::Misrepaired => '✗',
+    };
+    format!("{sign} {}", verdict(outcome))
+}
+
+/// A verdict in a sentence, with the message that the bank trusts.
+pub fn line(judged: &Judged) -> String {
+    let trusted =
+        judged.trusted.map_or_else(|| "asks Ana again".to_owned(), |text| format!("reads “{}”", message(text)));
+    format!("{}: {}, the bank {trusted}", code(judged.code), verdict(judged.outcome))
+}
+
+/// The verdicts in a line.
+pub fn summary(all: &[Judged]) -> String {
+    let n = all.iter().filter(|judged| judged.outcome.is_fooled()).count();
+    match n {
+        0 => "No check is fooled".to_owned(),
+        n => format!("{n} of {} checks fooled", all.len()),
+    }
+}
+
+/// The picture for those who do not see it.
+pub fn picture(config: &FlipsConfig, all: &[Judged]) -> String {
+    let sent = message(config.message);
+    let lines = all.iter().map(line).collect::<Vec<_>>().join(". ");
+    format!("Ana sends “{sent}”, and “{}” arrives. {lines}.", arriving(config))
+}
+
+/// What a long message can hide from CRC-32: what is shown, what is always noticed, and what is not.
+pub fn long(length: u32) -> [String; 3] {
+    let noticed = |n| format!("CRC-32 notices every change of up to {}.", bits(n));
+    let [noticed, hidden] = match hidden(length) {
+        Some(places) => {
+            let n = places.len() as u32;
+            [noticed(n - 1), format!("But it misses these {n} changed bits.")]
+        }
+        None => [noticed(5), String::new()],
+    };
+    [format!("A message of {}, and its CRC-32", bits(length)), noticed, hidden]
+}
+
+/// The length of a message up to which a checksum is safe.
+pub fn up_to(length: Option<u32>) -> String {
+    length.map_or_else(|| "any length".to_owned(), |length| grouped(length.into()))
+}
+
+/// The outcome as lines of text, fit for a document; also what evidence is held against.
+pub fn report(config: &FlipsConfig) -> String {
+    if config.is_long() {
+        return long(config.length).join("\n").trim_end().to_owned();
+    }
+    let all = judged(config);
+    let mut lines = vec![format!("Sent: {}", message(config.message)), format!("Arrives: {}", arriving(config))];
+    lines.extend(all.iter().map(line));
+    let fooled = |judged: &Judged| Some(format!("{}: {}", code(judged.code), part(judged.parts?.fooled)));
+    if all.iter().any(|judged| judged.parts.is_some()) {
+        lines.push(format!("{FOOLED} … {}:", ways(config)));
+        lines.extend(all.iter().filter_map(fooled));
+    }
+    lines.join("\n")
+}
+
+/// Goals of challenges.
+pub fn goal_fooled(codes: &[Code]) -> String {
+    format!("Fooled: {}", names(codes))
+}
+
+pub fn goal_repaired(codes: &[Code]) -> String {
+    format!("Repaired by: {}", names(codes))
+}
+
+pub fn goal_noticed(codes: &[Code]) -> String {
+    format!("Noticed, but not repaired, by: {}", names(codes))
+}
+
+pub fn goal_least(n: u32) -> String {
+    format!("Changed bits: at least {n}")
+}
+
+pub fn goal_most(n: u32) -> String {
+    format!("Changed bits: at most {n}")
+}
+
+fn names(codes: &[Code]) -> String {
+    codes.iter().map(|of| code(*of)).collect::<Vec<_>>().join(", ")
+}
+
+/// The codes with these words, as challenges say them: `parity sum`.
+pub fn codes(words: &str) -> Option<Vec<Code>> {
+    const WORDS: [&str; 5] = ["parity", "sum", "crc", "ecc", "reed-solomon"];
+    let code = |word: &str| WORDS.iter().position(|of| *of == word).map(|at| CODES[at]);
+    words.split(' ').map(code).collect()
+}
+
+/// A bit's name: `Bit 4 of character 6, “1”`.
+pub fn bit(message: u64, number: u32) -> String {
+    let (at, bit) = (number / 8, number % 8);
+    let character = character(message.to_be_bytes()[at as usize]);
+    format!("Bit {} of character {}, “{character}”", bit + 1, at + 1)
+}

@@ -1,0 +1,205 @@
+//! The picture as SVG: the message as rows of bits, a character each, and beside it what each check makes of it.
+//!
+//! Changed bits are solid. So is a message that the bank trusts with reason; one that nobody sent has a frame.
+
+use faultline_model::codes::{CheckOutcome, N_CHARACTERS};
+use faultline_model::maths::codes::Part;
+use yew::prelude::*;
+
+use super::run::Judged;
+use super::settings::{FlipsConfig, mask};
+use super::strings;
+use crate::viz::primitives::text;
+
+/// The sizes of an arrangement, in the picture's own units.
+struct Frame {
+    size: [i32; 2],
+    /// Where the bits begin, and from one to the next. `flips.css` lays the buttons over them, in parts of the size.
+    bits: [i32; 2],
+    pitch: [i32; 2],
+    /// The middles of the characters that were sent, and of those that arrive.
+    letters: [i32; 2],
+    /// Where the checks begin: their left and right edge, and the middle of the first; then from one to the next.
+    checks: [i32; 3],
+    check_pitch: i32,
+    /// From there to a check's name and to its verdict.
+    name: [i32; 2],
+    verdict: [i32; 2],
+    /// What the bank reads: the middle and the size of its card.
+    card: i32,
+    card_size: [i32; 2],
+    /// The bar below a check, from its middle.
+    bar: i32,
+    /// The sizes of letters: of heads and figures, of names and cards, of verdicts, of bits.
+    type_sizes: [i32; 4],
+}
+
+const WIDE: Frame = Frame {
+    size: [900, 560],
+    bits: [63, 42],
+    pitch: [45, 63],
+    letters: [34, 450],
+    checks: [506, 884, 88],
+    check_pitch: 100,
+    name: [0, -10],
+    verdict: [0, 16],
+    card: 749,
+    card_size: [90, 38],
+    bar: 34,
+    type_sizes: [16, 18, 19, 20],
+};
+const NARROW: Frame = Frame {
+    size: [390, 480],
+    bits: [39, 24],
+    pitch: [39, 30],
+    letters: [19, 368],
+    checks: [8, 384, 312],
+    check_pitch: 34,
+    name: [0, 4],
+    verdict: [99, 4],
+    card: 269,
+    card_size: [70, 22],
+    bar: 15,
+    type_sizes: [13, 13, 13, 15],
+};
+
+/// The picture.
+pub fn drawing(config: &FlipsConfig, judged: &[Judged], is_narrow: bool) -> Html {
+    let frame = if is_narrow { &NARROW } else { &WIDE };
+    let [width, height] = frame.size;
+    html! {
+        <svg class="people-picture flips-picture" role="img" aria-label={strings::picture(config, judged)}
+            viewBox={format!("0 0 {width} {height}")}>
+            { frame.heads(config) }
+            { for (0..N_CHARACTERS).map(|at| frame.character(config, at)) }
+            { for judged.iter().enumerate().map(|(at, judged)| frame.check(judged, at)) }
+        </svg>
+    }
+}
+
+fn rect(class: &'static str, [x, y]: [i32; 2], [width, height]: [i32; 2]) -> Html {
+    let [x, y, width, height] = [x, y, width, height].map(|n| n.to_string());
+    html! { <rect {class} {x} {y} {width} {height} rx="3" /> }
+}
+
+impl Frame {
+    fn heads(&self, config: &FlipsConfig) -> Html {
+        let (size, above) = (self.type_sizes[0], self.bits[1] - self.type_sizes[0] / 2);
+        let [_, right, first] = self.checks;
+        let above_checks = first - self.check_pitch / 2 - if self.is_wide() { 0 } else { 4 };
+        let fooled = || {
+            html! {
+                <>
+                    { text("end soft", [right, above_checks], size, strings::FOOLED) }
+                    { text("end soft", [right, self.size[1] - 6], size, strings::ways(config)) }
+                </>
+            }
+        };
+        html! {
+            <>
+                { text("soft", [self.letters[0], above], size, strings::SENT) }
+                { text("soft", [self.letters[1], above], size, strings::ARRIVES) }
+                { text("soft", [self.card, above_checks], size, strings::READS) }
+                { if config.arriving_flips() == 0 { Html::default() } else { fooled() } }
+            </>
+        }
+    }
+
+    fn is_wide(&self) -> bool {
+        self.size[0] > 600
+    }
+
+    /// A row of bits between the character that was sent and the one that arrives.
+    fn character(&self, config: &FlipsConfig, at: u32) -> Html {
+        let sent = config.message.to_be_bytes()[at as usize];
+        let arrives = (config.message ^ config.flips).to_be_bytes()[at as usize];
+        let is_lost = at + u32::from(config.lost) >= N_CHARACTERS;
+        let y = self.bits[1] + self.pitch[1] * at as i32 + self.pitch[1] / 2;
+        let size = self.type_sizes[2] + 4;
+        let (class, arriving) = match arrives {
+            _ if is_lost => ("bad", "?".to_owned()),
+            same if same == sent => ("", strings::letter(same)),
+            other => ("bad", strings::letter(other)),
+        };
+        let letter = |class, x, glyph| text(class, [x, y + size / 3], size, glyph);
+        html! {
+            <g key={at}>
+                { letter("", self.letters[0], strings::letter(sent)) }
+                { for (8 * at..8 * at + 8).map(|bit| self.bit(config, bit, y, is_lost)) }
+                { letter(class, self.letters[1], arriving) }
+            </g>
+        }
+    }
+
+    fn bit(&self, config: &FlipsConfig, number: u32, y: i32, is_lost: bool) -> Html {
+        let is_in = |bits: u64| bits & mask(number) != 0;
+        let (class, digit) = match is_in(config.message ^ config.flips) {
+            _ if is_lost => ("bit lost", ""),
+            true if is_in(config.flips) => ("bit flipped", "1"),
+            false if is_in(config.flips) => ("bit flipped", "0"),
+            true => ("bit one", "1"),
+            false => ("bit", "0"),
+        };
+        let [width, height] = [self.pitch[0] - 5, (self.pitch[1] - 5).min(self.pitch[0])];
+        let x = self.bits[0] + self.pitch[0] * (number % 8) as i32 + self.pitch[0] / 2;
+        let size = self.type_sizes[3];
+        html! {
+            <g key={number} {class}>
+                { rect("", [x - width / 2, y - height / 2], [width, height]) }
+                { text("", [x, y + size / 3 + 1], size, digit) }
+            </g>
+        }
+    }
+
+    /// A check with its verdict, what the bank then reads, and how often it would be fooled.
+    fn check(&self, judged: &Judged, at: usize) -> Html {
+        let [left, right, first] = self.checks;
+        let y = first + self.check_pitch * at as i32;
+        let [heads, names, verdicts, _] = self.type_sizes;
+        let class = match judged.outcome {
+            CheckOutcome::Unchanged | CheckOutcome::Repaired => "start good",
+            CheckOutcome::Noticed => "start",
+            CheckOutcome::Unnoticed | CheckOutcome::Misrepaired => "start bad",
+        };
+        let place = |[dx, dy]: [i32; 2]| [left + dx, y + dy];
+        let fooled = judged.parts.map(|parts| {
+            let share = match parts.fooled {
+                Part::Exact(share) => share,
+                Part::Sampled(sample) => sample.value().up,
+            };
+            let length = (f64::from(right - left) * share) as i32;
+            html! {
+                <>
+                    { text("end", [right, y + names / 3], heads, strings::part(parts.fooled)) }
+                    { rect("fooled", [left, y + self.bar - 1], [length, if self.is_wide() { 5 } else { 3 }]) }
+                </>
+            }
+        });
+        html! {
+            <g key={at}>
+                { text("start", place(self.name), names, strings::code(judged.code)) }
+                { text(class, place(self.verdict), verdicts, strings::signed(judged.outcome)) }
+                { self.card(judged, y) }
+                <path class="track" d={format!("M{left} {}H{right}", y + self.bar)} />
+                { fooled.unwrap_or_default() }
+            </g>
+        }
+    }
+
+    /// What the bank reads, if it trusts the message.
+    fn card(&self, judged: &Judged, y: i32) -> Html {
+        let [width, height] = self.card_size;
+        let (class, verdict) = match judged.trusted {
+            None => ("asks", strings::ASKS.to_owned()),
+            Some(message) if judged.outcome.is_fooled() => ("wrong", strings::message(message)),
+            Some(message) => ("value", strings::message(message)),
+        };
+        let size = self.type_sizes[if judged.trusted.is_some() { 1 } else { 0 }];
+        html! {
+            <g {class}>
+                { rect("", [self.card - width / 2, y - height / 2], [width, height]) }
+                { text("", [self.card, y + size / 3], size, verdict) }
+            </g>
+        }
+    }
+}

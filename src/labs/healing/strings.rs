@@ -1,0 +1,295 @@
+//! The lab's labels and sentences.
+
+use faultline_model::platform::closed::{answered_s, enough_s, replaced_s, update_room};
+use faultline_model::platform::{Moment, PlatformOutcome, Settings, Stage, TROUBLE_S, Trouble, Version};
+use faultline_model::tick::Tick;
+
+use super::settings::seconds;
+use super::view_model::Doing;
+use crate::viz::verdicts::{Standing, VerdictLine};
+
+pub const BUSY: &str = "How busy each pod is, in %";
+pub const TROUBLE: &str = "What happens after a minute";
+pub const TIMES: &str = "More requests: so many times as before";
+pub const VERSION: &str = "The new version";
+pub const SLOW: &str = "The database is slow for, in seconds";
+pub const NODES: &str = "Nodes";
+pub const PODS: &str = "Pods that are wanted";
+pub const LIMIT: &str = "Processors that a pod may use; it asks for one";
+pub const START: &str = "A pod needs to start, in seconds";
+pub const GRACE: &str = "A node may be silent for, in seconds";
+pub const LUCK: &str = "Noticed earlier by luck, in seconds";
+pub const TOLERATION: &str = "Wait before its pods are replaced, in seconds";
+pub const READINESS: &str = "Readiness probe";
+pub const ASKS: &str = "Liveness probe asks the database";
+pub const PROBE: &str = "Seconds between two liveness probes";
+pub const FAILURES: &str = "Failed probes until a restart";
+pub const SURGE: &str = "During an update: more pods, in %";
+pub const UNAVAILABLE: &str = "During an update: fewer pods, in %";
+pub const TARGET: &str = "Autoscaler: how busy pods should be";
+pub const RUN: &str = "Length of the run, in minutes";
+
+pub const CLUSTER: &str = "Nodes and pods";
+pub const SILENCE: &str = "When a node is silent";
+pub const PROBES: &str = "Probes";
+pub const CHANGES: &str = "Updates and autoscaler";
+pub const WHAT: &str = "What happens";
+
+// In the picture.
+pub const KUBERNETES: &str = "Kubernetes";
+pub const ANSWERED: &str = "answered";
+pub const ALL: &str = "all";
+pub const NONE: &str = "none";
+pub const NEW_VERSION: &str = "new version";
+
+pub const RESULTS_HEAD: [&str; 3] = ["Of this run", "Result", "Closed form"];
+
+pub fn trouble(trouble: Trouble) -> &'static str {
+    match trouble {
+        Trouble::Silent => "A node falls silent",
+        Trouble::Load => "More requests come",
+        Trouble::Update => "A new version is rolled out",
+        Trouble::Database => "The database is slow",
+        Trouble::Bug => "A bug crashes every pod",
+    }
+}
+
+pub fn version(version: Version) -> &'static str {
+    match version {
+        Version::Good => "works",
+        Version::Slow => "needs twice the work for each request",
+        Version::Broken => "never gets ready",
+    }
+}
+
+pub fn target(target: Option<u8>) -> &'static str {
+    match target {
+        None => "there is none",
+        Some(50) => "50 %",
+        Some(60) => "60 %",
+        Some(70) => "70 %",
+        Some(80) => "80 %",
+        Some(_) => "90 %",
+    }
+}
+
+/// The name of a node below it; narrow nodes have only their letter.
+pub fn node(letter: &str, is_silent: bool, is_narrow: bool) -> String {
+    match (is_narrow, is_silent) {
+        (true, _) => letter.to_owned(),
+        (false, true) => format!("Node {letter} is silent"),
+        (false, false) => format!("Node {letter}"),
+    }
+}
+
+/// How many requests fail, of a thousand.
+pub fn part(permille: u32) -> String {
+    match permille {
+        0 => "No request fails".to_owned(),
+        1..=9 => "A few fail".to_owned(),
+        1_000 => "All fail".to_owned(),
+        _ => match [2, 3, 4, 5, 6].into_iter().find(|n| 1_000 / n == permille) {
+            Some(n) => format!("1 in {n} fails"),
+            None => format!("{}\u{a0}% fail", (permille + 5) / 10),
+        },
+    }
+}
+
+/// What Ana says.
+pub fn says(permille: u32, is_slow: bool) -> String {
+    match permille {
+        0 if is_slow => "It’s slow today".to_owned(),
+        0 => "All is well".to_owned(),
+        _ => part(permille),
+    }
+}
+
+/// What Kubernetes does for some time, from the longest way to say it to the shortest.
+pub fn doing(doing: Doing, for_s: u32) -> [String; 3] {
+    let short = format!("{for_s}\u{a0}s");
+    let long = if for_s.is_multiple_of(60) && for_s > 60 { format!("{} minutes", for_s / 60) } else { short.clone() };
+    match doing {
+        Doing::NotNoticing => [format!("notices nothing for {long}"), short.clone(), short],
+        Doing::Tolerating => [format!("waits {long} before it makes new pods"), format!("waits {long}"), short],
+        Doing::Making { n } => [format!("makes {n} pods"), format!("+{n}"), String::new()],
+        Doing::Restarting => ["restarts pods".to_owned(), "restarts".to_owned(), String::new()],
+        Doing::Pausing => [format!("waits {long} before it restarts them"), format!("waits {long}"), short],
+        Doing::WaitingForReady => ["waits until the new pods are ready".to_owned(), "waits".to_owned(), String::new()],
+    }
+}
+
+/// The picture at a moment, in sentences.
+pub fn moment(settings: &Settings, moment: &Moment) -> String {
+    let count = |stage: Stage| moment.pods.iter().filter(|pod| pod.stage == stage).count();
+    let mut description = format!("{} pods on {} nodes.", moment.pods.len(), settings.n_nodes);
+    let unreachable = moment.pods.iter().find(|pod| pod.stage == Stage::Unreachable);
+    if let Some(pod) = unreachable {
+        let requests = if pod.is_asked { "still get requests" } else { "get no more requests" };
+        description += &format!(" One node is silent, and its {} pods {requests}.", count(Stage::Unreachable));
+    }
+    for (stage, activity) in [(Stage::Starting, "are starting"), (Stage::Paused, "wait for their next start")] {
+        let n = count(stage);
+        if n > 0 {
+            description += &format!(" {n} {activity}.");
+        }
+    }
+    let working = moment.pods.iter().filter(|pod| pod.stage == Stage::Working);
+    match working.map(|pod| pod.load_percent).max() {
+        Some(load) => description += &format!(" {} work, with {load} % of what they can do.", count(Stage::Working)),
+        None => description += " None works.",
+    }
+    format!("{description} {}.", part(moment.failed_permille()))
+}
+
+// --- Verdicts and the report
+
+/// A length of time, to a tenth of a second.
+fn tenths(ms: u32) -> String {
+    format!("{}.{}\u{a0}s", ms / 1_000, ms / 100 % 10)
+}
+
+fn after(after_s: Option<u32>) -> String {
+    match after_s {
+        Some(0) => "always".to_owned(),
+        Some(after_s) => format!("after {after_s}\u{a0}s"),
+        None => "not within the run".to_owned(),
+    }
+}
+
+/// Who put it right.
+fn healer(settings: &Settings, outcome: &PlatformOutcome) -> &'static str {
+    let is_healed = outcome.answered_after_s().is_some() && outcome.whole_after_s().is_some();
+    match settings.trouble {
+        _ if !is_healed => "nobody",
+        Trouble::Silent => "the Deployment, which made new pods",
+        Trouble::Load if outcome.felt_ms() == 0 => "nobody had to",
+        Trouble::Load => "the autoscaler",
+        Trouble::Update => "the rolling update, which waits for its new pods",
+        Trouble::Database => "nobody had to: the database became quick again",
+        Trouble::Bug => "the kubelet",
+    }
+}
+
+/// Why something is still wrong at the end.
+fn unhealed(settings: &Settings) -> &'static str {
+    match (settings.trouble, settings.version) {
+        (Trouble::Load, _) if settings.target_percent.is_none() => {
+            "There is no autoscaler. Choose one in the settings."
+        }
+        (Trouble::Update, Version::Broken) => "Kubernetes waits for the new pods, and never goes back by itself.",
+        (Trouble::Update, Version::Slow) => "The new pods are ready, but too slow. Kubernetes does not look at that.",
+        (Trouble::Bug, _) => "A restart does not cure a bug.",
+        _ => "At the end, requests still fail or pods are missing.",
+    }
+}
+
+/// What the run promised, broken promises first.
+pub fn verdicts(settings: &Settings, outcome: &PlatformOutcome) -> Vec<VerdictLine> {
+    let (felt_ms, whole) = (outcome.felt_ms(), outcome.whole_after_s());
+    let line = |name: &str, is_kept: bool, sentence: String| VerdictLine {
+        name: name.to_owned(),
+        standing: if is_kept { Standing::Kept } else { Standing::Broken },
+        sentence,
+        show_at: (!is_kept).then(|| seconds(TROUBLE_S + 1)),
+    };
+    let felt = match felt_ms {
+        0 => "No request failed.".to_owned(),
+        _ => format!("It felt as if everything had been down for {}.", tenths(felt_ms)),
+    };
+    let is_healed = whole.is_some() && outcome.answered_after_s().is_some();
+    let healed = match whole.filter(|_| is_healed) {
+        Some(after_s) => format!("As many pods as wanted work {}.", after(Some(after_s))),
+        None => unhealed(settings).to_owned(),
+    };
+    let mut lines = vec![line("Users feel nothing", felt_ms == 0, felt), line("It heals by itself", is_healed, healed)];
+    lines.sort_by_key(|line| line.standing != Standing::Broken);
+    lines
+}
+
+/// The results of a run: a name, what it came to, and what a formula says, if there is one.
+pub fn results(settings: &Settings, outcome: &PlatformOutcome) -> Vec<[String; 3]> {
+    let range = |[least, most]: [u32; 2]| {
+        if least == most { format!("{most}\u{a0}s") } else { format!("{least} to {most}\u{a0}s") }
+    };
+    let n = u32::from(settings.n_pods);
+    let left = n - update_room(settings, n)[1];
+    let is_update = settings.trouble == Trouble::Update && settings.has_readiness;
+    let (answered, whole) = match settings.trouble {
+        Trouble::Silent if settings.target_percent.is_none() => {
+            (range(answered_s(settings)), range(replaced_s(settings)))
+        }
+        Trouble::Load => {
+            (enough_s(settings).map_or("never".to_owned(), |most| format!("at most {most}\u{a0}s")), String::new())
+        }
+        _ => Default::default(),
+    };
+    let working = outcome.moments.iter().flat_map(|moment| &moment.pods).filter(|pod| pod.stage == Stage::Working);
+    let load = working.map(|pod| pod.load_percent).max().unwrap_or_default();
+    let all = [
+        ("Felt as if all had been down for", tenths(outcome.felt_ms()), String::new()),
+        ("Every request is answered", after(outcome.answered_after_s()), answered),
+        ("As many pods as wanted", after(outcome.whole_after_s()), whole),
+        ("Who did it", healer(settings, outcome).to_owned(), String::new()),
+        (
+            "Fewest pods that could answer",
+            outcome.n_working_min().to_string(),
+            if is_update { left.to_string() } else { String::new() },
+        ),
+        (
+            "Most work for a pod",
+            format!("{load}\u{a0}%"),
+            if is_update && settings.version != Version::Slow {
+                format!(
+                    "{}\u{a0}%",
+                    n * u32::from(settings.busy_permille) / left.max(1) / u32::from(settings.limit) / 10
+                )
+            } else {
+                String::new()
+            },
+        ),
+        ("Pods at the end", outcome.moments.last().map_or(0, |moment| moment.pods.len()).to_string(), String::new()),
+    ];
+    all.map(|(name, result, closed)| [name.to_owned(), result, closed]).into()
+}
+
+/// The outcome as lines of text; what evidence is held against.
+pub fn report(settings: &Settings, outcome: &PlatformOutcome) -> String {
+    let results = results(settings, outcome).into_iter().map(|[name, result, closed]| match closed.as_str() {
+        "" => format!("{name}: {result}"),
+        closed => format!("{name}: {result} (closed form: {closed})"),
+    });
+    let events = outcome.events.iter().map(|event| event.to_string());
+    // Authors write plain spaces.
+    results.chain(events).collect::<Vec<_>>().join("\n").replace('\u{a0}', " ")
+}
+
+/// The time of an event as its button says it.
+pub fn time(at: Tick) -> String {
+    format!("{}\u{a0}s", at.0 / Tick::SECOND.0)
+}
+
+// --- What the conditions of challenges ask
+
+pub fn goal_felt(max: &str, now_ms: u32) -> String {
+    format!("It feels like at most {max} s without any answer (now {})", tenths(now_ms))
+}
+
+pub fn goal_healed(max: &str, now: Option<u32>) -> String {
+    format!("As many pods as wanted work after at most {max} s (now {})", after(now))
+}
+
+pub fn goal_answered(max: &str, now: Option<u32>) -> String {
+    format!("Every request is answered after at most {max} s (now {})", after(now))
+}
+
+pub fn goal_trouble(asked: Trouble) -> String {
+    format!("What happens: {}", trouble(asked))
+}
+
+pub fn goal_busy(min: &str) -> String {
+    format!("Before that, each pod is at least {min} % busy")
+}
+
+pub fn goal_times(min: &str) -> String {
+    format!("At least {min} times as many requests come")
+}

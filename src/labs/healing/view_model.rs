@@ -1,0 +1,200 @@
+//! Where things stand, and the run over time: what is answered, and what Kubernetes does meanwhile. Pure.
+
+use faultline_model::platform::{EventKind, Moment, PlatformOutcome, Settings, Stage, Trouble, Version};
+
+use super::strings;
+
+/// Where things stand, for a wide page and for a phone. Lengths are units of the drawing.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Layout {
+    pub width: i32,
+    pub height: i32,
+    /// The nodes: left, right, top, bottom, and the room between two of them.
+    pub nodes: [i32; 5],
+    /// What Kubernetes does: top and height.
+    pub bars: [i32; 2],
+    /// The chart: left, right, top, bottom.
+    pub chart: [i32; 4],
+    pub is_tall: bool,
+}
+
+pub const WIDE: Layout = Layout {
+    width: 900,
+    height: 548,
+    nodes: [255, 889, 38, 178, 32],
+    bars: [240, 32],
+    chart: [104, 868, 302, 518],
+    is_tall: false,
+};
+
+pub const TALL: Layout = Layout {
+    width: 390,
+    height: 400,
+    nodes: [18, 372, 105, 187, 15],
+    bars: [215, 22],
+    chart: [72, 372, 254, 376],
+    is_tall: true,
+};
+
+/// What Kubernetes does.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Doing {
+    /// A node is silent, and still gets requests.
+    NotNoticing,
+    /// It gets none, and its pods are not replaced yet.
+    Tolerating,
+    /// New pods start.
+    Making {
+        n: u32,
+    },
+    /// They never get ready.
+    WaitingForReady,
+    /// Containers start again, or wait until they may.
+    Restarting,
+    Pausing,
+}
+
+/// The run over time.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Curves {
+    /// Paths: the area of what is answered with its line, and strokes for what fails.
+    pub answered_area: String,
+    pub answered: String,
+    pub missing: String,
+    /// What Kubernetes does: left, width, and as much of it as fits.
+    pub bars: Vec<(Doing, i32, i32, String)>,
+    /// Words within the chart, with their places.
+    pub notes: Vec<(String, [i32; 2])>,
+    /// Times with their places.
+    pub times: Vec<(String, i32)>,
+}
+
+/// The chart of a run.
+pub fn curves(settings: &Settings, outcome: &PlatformOutcome, layout: &Layout) -> Curves {
+    let [left, right, top, bottom] = layout.chart;
+    let end_s = i32::from(settings.end_s);
+    let x = |second: usize| left + (right - left) * second as i32 / end_s;
+    let y = |failed_permille: u32| top + (bottom - top) * failed_permille as i32 / 1_000;
+    let letter = if layout.is_tall { 6 } else { 7 };
+    let (mut answered, mut missing, mut notes) = (format!("M{left} {top}"), String::new(), Vec::new());
+    for [from, to] in spans(&outcome.moments, |_, moment| Some(moment.failed_permille())) {
+        let failed = outcome.moments[from].failed_permille();
+        let (from_x, to_x, low) = (x(from), x(to), y(failed));
+        answered += &format!("H{from_x}V{low}H{to_x}");
+        let strokes = (from_x..to_x).filter(|x| x % 6 == 0 && low > top + 1);
+        missing.extend(strokes.map(|x| format!("M{x} {top}V{low}")));
+        let note = strings::part(failed);
+        if failed >= 20 && to_x - from_x > note.chars().count() as i32 * letter {
+            // Below the line, if there is no room above it.
+            let y = if low - top < 24 { low + 20 } else { (top + low) / 2 + 6 };
+            notes.push((note, [(from_x + to_x) / 2, y]));
+        }
+    }
+    Curves {
+        answered_area: format!("{answered}V{bottom}H{left}z"),
+        answered,
+        missing,
+        bars: bars(settings, outcome, x, letter),
+        notes,
+        times: times(settings, layout),
+    }
+}
+
+/// The parts of a run in which something stays the same; those without anything are left out.
+fn spans<T: PartialEq>(moments: &[Moment], of: impl Fn(usize, &Moment) -> Option<T>) -> Vec<[usize; 2]> {
+    let mut spans = Vec::new();
+    let mut since: Option<(usize, T)> = None;
+    for (second, moment) in moments.iter().enumerate() {
+        let now = of(second, moment);
+        if since.as_ref().map(|(_, activity)| activity) != now.as_ref() {
+            spans.extend(since.take().map(|(from, _)| [from, second]));
+            since = now.map(|activity| (second, activity));
+        }
+    }
+    spans.extend(since.map(|(from, _)| [from, moments.len()]));
+    spans
+}
+
+/// What Kubernetes does in a second, if it does or waits for anything.
+fn doing(settings: &Settings, moment: &Moment) -> Option<Doing> {
+    let find = |stage: Stage| moment.pods.iter().find(|pod| pod.stage == stage);
+    if let Some(pod) = find(Stage::Unreachable) {
+        return Some(if pod.is_asked { Doing::NotNoticing } else { Doing::Tolerating });
+    }
+    match (find(Stage::Starting), find(Stage::Paused)) {
+        (Some(_), _) => Some(match settings.trouble {
+            Trouble::Database | Trouble::Bug => Doing::Restarting,
+            Trouble::Update if settings.version == Version::Broken => Doing::WaitingForReady,
+            _ => Doing::Making { n: 0 },
+        }),
+        (None, Some(_)) => Some(Doing::Pausing),
+        (None, None) => None,
+    }
+}
+
+fn bars(
+    settings: &Settings,
+    outcome: &PlatformOutcome,
+    x: impl Fn(usize) -> i32,
+    letter: i32,
+) -> Vec<(Doing, i32, i32, String)> {
+    let spans = spans(&outcome.moments, |_, moment| doing(settings, moment));
+    let bar = |[from, to]: [usize; 2]| {
+        let mut activity = doing(settings, &outcome.moments[from])?;
+        if let Doing::Making { n } = &mut activity {
+            // They are made in the second before.
+            let made = outcome.events.iter().filter(|event| (from - 1..to).contains(&(event.at_s as usize)));
+            *n = made.map(|event| if let EventKind::Made { n } = event.what { n.into() } else { 0 }).sum();
+        }
+        let width = (x(to) - x(from) - 2).max(2);
+        let labels = strings::doing(activity, (to - from) as u32);
+        let label = labels.into_iter().find(|label| label.chars().count() as i32 * letter + 6 <= width);
+        Some((activity, x(from) + 1, width, label.unwrap_or_default()))
+    };
+    spans.into_iter().filter_map(bar).collect()
+}
+
+/// Some whole minutes.
+fn times(settings: &Settings, layout: &Layout) -> Vec<(String, i32)> {
+    let [left, right, ..] = layout.chart;
+    let (minutes, n_max) = (i32::from(settings.end_s) / 60, if layout.is_tall { 3 } else { 5 });
+    let step = [1, 2, 3, 5, 10, 15, 20].into_iter().find(|step| minutes / step <= n_max).unwrap_or(30);
+    let time = |minute: i32| (format!("{minute}\u{a0}min"), left + (right - left) * minute / minutes.max(1));
+    (step..=minutes).step_by(step as usize).map(time).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use faultline_model::platform::run;
+
+    const SILENT: Settings = Settings { n_pods: 9, end_s: 480, ..Settings::DEFAULT };
+
+    fn bar_labels(settings: &Settings, layout: &Layout) -> Vec<String> {
+        curves(settings, &run(settings), layout).bars.into_iter().map(|(.., label)| label).collect()
+    }
+
+    #[test]
+    fn the_chart_says_what_kubernetes_waits_for() {
+        assert_eq!(bar_labels(&SILENT, &WIDE), ["55\u{a0}s", "waits 5 minutes before it makes new pods", "+3"]);
+        assert_eq!(bar_labels(&SILENT, &TALL), ["55\u{a0}s", "waits 5 minutes", ""]);
+        let busy = Settings { busy_permille: 800, ..SILENT };
+        let notes = curves(&busy, &run(&busy), &WIDE).notes;
+        assert_eq!(notes.iter().map(|(note, _)| note.as_str()).collect::<Vec<_>>(), ["1 in 3 fails", "1 in 6 fails"]);
+    }
+
+    #[test]
+    fn the_chart_stays_within_its_frame_whatever_the_settings() {
+        for trouble in [Trouble::Silent, Trouble::Load, Trouble::Update, Trouble::Database, Trouble::Bug] {
+            for end_s in [180, 900, 3_600] {
+                let settings = Settings { trouble, end_s, asks_database: true, ..Settings::DEFAULT };
+                for layout in [&WIDE, &TALL] {
+                    let curves = curves(&settings, &run(&settings), layout);
+                    let [left, right, ..] = layout.chart;
+                    assert!(curves.bars.iter().all(|(_, x, width, _)| *x > left && x + width <= right));
+                    assert!(curves.times.iter().all(|(_, x)| (left..=right).contains(x)) && curves.times.len() > 1);
+                }
+            }
+        }
+    }
+}

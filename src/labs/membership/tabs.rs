@@ -1,0 +1,116 @@
+//! What is fetched once the picture stands: the promises, what can be done to a server, and all that the lab offers
+//! below.
+
+use faultline_model::ids::Endpoint;
+use faultline_model::step::{Action, Links, Wait};
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::challenge::condition;
+use super::large_cluster::Crowd;
+use super::settings::{MembershipConfig, Way};
+use super::strings;
+use super::svg::{Moment, layout};
+use super::view::MembershipVisit;
+use super::view_matrix::square;
+use crate::lab_kit::challenges::challenges;
+use crate::lab_kit::controls::fields;
+use crate::lab_kit::sim::panels;
+use crate::lab_kit::sim::replay::Scene;
+use crate::lab_kit::sim::scenario::Scripted;
+use crate::lab_kit::sim::strings as labels;
+use crate::lab_kit::tabs::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer, moving_drawer};
+use crate::ui::widgets::{hint, nothing, once_running, panel};
+use crate::viz::cluster::controls::{Offers, Selected};
+use crate::viz::cluster::place_in;
+use crate::viz::cluster::state::ClusterState;
+use crate::viz::verdicts::folded_verdicts;
+
+const BELIEFS_DRAWER: &str = "drawer-beliefs";
+
+/// The promises in a line.
+pub fn promises(MembershipVisit { scene, watched }: &MembershipVisit) -> Html {
+    let beliefs = watched.beliefs.clone();
+    scene.still("promises", move |scene| folded_verdicts(&strings::verdicts(&beliefs), &scene.playhead))
+}
+
+static PANELS: Panels<MembershipVisit> = Panels {
+    drawers: &[
+        moving_drawer(BELIEFS_DRAWER, strings::BELIEFS, beliefs),
+        drawer("drawer-crowd", strings::CROWD, |of| {
+            once_running(|| html! { <Crowd session={of.scene.session.clone()} /> })
+        }),
+        challenges_drawer(|of| {
+            challenges(super::LAB.id, |name, value| condition(name, value, of.scene.config(), &of.watched))
+        }),
+        drawer(SETTINGS_DRAWER, labels::SETTINGS, |of| settings(&of.scene)),
+    ],
+    report: |of| strings::report(of.scene.config(), &of.watched),
+};
+
+/// All that the lab offers.
+pub fn drawers(of: &MembershipVisit) -> Html {
+    of.scene.drawers(of.clone(), &PANELS)
+}
+
+/// Who takes whom for dead at the playhead, once somebody looks.
+fn beliefs(MembershipVisit { scene, watched }: &MembershipVisit) -> Html {
+    let (film, at) = (&scene.systems[0].film, scene.playhead.at);
+    let beliefs = match scene.frame.has_open(BELIEFS_DRAWER) {
+        true => square(&Moment::new(&watched.beliefs, ClusterState::on(film, at), at)),
+        false => nothing(),
+    };
+    html! { <section class="panel">{ beliefs }</section> }
+}
+
+/// What is chosen less often.
+fn settings(scene: &Scene<MembershipConfig>) -> Html {
+    let (session, config) = (&scene.session, scene.config());
+    let own: &[&str] = match config.way {
+        Way::Swim => &["way", "every", "answer"],
+        _ => &["way", "every"],
+    };
+    html! {
+        <div class="panels">
+            { panel("detector", strings::DETECTOR, vec![fields(session, "", own), hint(strings::messages(config))]) }
+            { panel("network", strings::NETWORK, vec![fields(session, "", &["lat", "loss", "seed"])]) }
+        </div>
+    }
+}
+
+/// What can be done to the cluster at the playhead.
+pub fn deeds(MembershipVisit { scene, .. }: &MembershipVisit) -> Html {
+    let offers = Offers { asks: &[], slow: Tick(6 * Tick::SECOND.0), skew_us: None };
+    let (system, at) = (&scene.systems[0], scene.playhead.at);
+    let n = usize::from(scene.config().servers);
+    let layout = layout(n, scene.frame.room.is_narrow);
+    let hold = match scene.desk(system).selected() {
+        Some(Selected::Replica(replica)) if usize::from(replica) < n => hold(scene, replica),
+        _ => nothing(),
+    };
+    scene.deeds_at(&offers, &|chosen| place_in(&layout, &system.film, chosen, at), hold)
+}
+
+/// Holds up all messages from and to a server, as a long pause does, or lets them through.
+fn hold(scene: &Scene<MembershipConfig>, replica: u8) -> Html {
+    let others: Vec<Endpoint> =
+        (0..scene.config().servers).filter(|other| *other != replica).map(Endpoint::Replica).collect();
+    let me = Endpoint::Replica(replica);
+    let is_held = ClusterState::on(&scene.systems[0].film, scene.playhead.at).is_held(others[0], me);
+    let links = Wait::Links(Links::Between(vec![vec![me], others]));
+    let (name, action) = match is_held {
+        false => (strings::HOLD, Action::Hold(links)),
+        true => (strings::RELEASE, Action::Release(Some(links))),
+    };
+    let (session, playhead) = (scene.session.clone(), scene.playhead.clone());
+    let onclick = Callback::from(move |_: MouseEvent| {
+        let (playhead, action) = (playhead.clone(), action.clone());
+        session.change(false, move |config| {
+            let script = config.script_mut();
+            script.steps = panels::forked(&script.steps, &playhead, action);
+            script.at = Some(playhead.at);
+        });
+    });
+    // Not by its name: a button that turns into its opposite keeps the focus.
+    html! { <div class="deeds"><button type="button" {onclick}>{ name }</button></div> }
+}

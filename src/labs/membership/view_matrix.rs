@@ -1,0 +1,95 @@
+//! What each server believes of each at a moment, as a square: a row for each that believes something, a column for
+//! each that it is about. So the column of a silent server fills while the news spreads.
+//!
+//! A dot is alive, half a box suspected, and a whole one dead. What is wrong is red, and crossed out.
+
+use std::fmt::Write;
+
+use faultline_model::ids::Endpoint;
+use faultline_model::protocols::membership::State;
+use yew::prelude::*;
+
+use super::strings;
+use super::svg::Moment;
+use crate::viz::primitives::text;
+use crate::viz::strings::called;
+
+/// Room for the letters above and beside the square.
+const LEFT: i32 = 34;
+const TOP: i32 = 50;
+/// How wide the square is, and the room for the legend below it.
+const WIDTH: i32 = 360;
+const LEGEND: i32 = 32;
+
+/// The beliefs, a path for all of a kind.
+pub fn square(moment: &Moment) -> Html {
+    let (n, left, top) = (moment.n, LEFT, TOP);
+    let cell = (WIDTH / n as i32).min(44);
+    let gap = (cell / 12).max(1);
+    let side = cell - 2 * gap;
+    let (mut alive, mut crosses, mut rests) = (String::new(), String::new(), String::new());
+    // What is right, and what is wrong.
+    let mut marks = [String::new(), String::new()];
+    for row in 0..n {
+        let y = top + cell * row as i32;
+        if !moment.is_up(row) {
+            let _ = write!(rests, "M{left} {}h{}", y + cell / 2, cell * n as i32);
+            continue;
+        }
+        for column in (0..n).filter(|column| *column != row) {
+            let x = left + cell * column as i32;
+            let (x0, y0) = (x + gap, y + gap);
+            let is_wrong = moment.is_up(column);
+            let mark = &mut marks[usize::from(is_wrong)];
+            let _ = match moment.square[row * n + column] {
+                State::Alive => write!(alive, "M{} {}h.1", x + cell / 2, y + cell / 2),
+                State::Suspected => write!(mark, "M{x0} {y0}v{side}h{side}z"),
+                State::Dead => write!(mark, "M{x0} {y0}v{side}h{side}v-{side}z"),
+            };
+            if is_wrong && moment.square[row * n + column] == State::Dead {
+                let _ = write!(crosses, "M{} {}l{} -{}", x0 + side / 4, y0 + side * 3 / 4, side / 2, side / 2);
+            }
+        }
+    }
+    let [right, wrong] = marks;
+    let size = (cell * 3 / 5).min(17);
+    let whole = (cell * n as i32).to_string();
+    let called = |at: usize| called(Endpoint::Replica(at as u8));
+    let class = |at: usize| if moment.is_up(at) { "axis" } else { "axis gone" };
+    let middle = |at: usize| cell * at as i32 + cell / 2;
+    let height = top + cell * n as i32 + LEGEND;
+    html! {
+        <svg class="people-picture beliefs-picture square" role="img" aria-label={strings::picture(moment)}
+            viewBox={format!("0 0 {} {height}", LEFT + WIDTH + 4)}>
+            <rect class="frame" x={left.to_string()} y={top.to_string()} width={whole.clone()} height={whole} />
+            <path class="rests" d={rests} />
+            <path class="alive" d={alive} />
+            <path class="right" d={right} />
+            <path class="wrong" d={wrong} />
+            <path class="crosses" d={crosses} />
+            { for (0..n).map(|at| text(class(at), [left - 15, top + middle(at) + size * 7 / 20], size, called(at))) }
+            { for (0..n).map(|at| text(class(at), [left + middle(at), top - 9], size, called(at))) }
+            { text("heading", [left, top - 32], 14, strings::EACH_ROW) }
+            { legend(top + cell * n as i32 + 22) }
+        </svg>
+    }
+}
+
+/// What the shapes mean.
+fn legend(y: i32) -> Html {
+    let (x, top) = (LEFT, y - 11);
+    let box_at = |x: i32| format!("M{x} {top}v12h12v-12z");
+    let name = |x: i32, label: &'static str| text("start", [x, y], 13, label);
+    html! {
+        <g class="legend">
+            <path class="alive" d={format!("M{} {}h.1", x + 6, y - 5)} />
+            { name(x + 16, strings::ALIVE) }
+            <path class="right" d={format!("M{} {top}v12h12z{}", x + 62, box_at(x + 160))} />
+            { name(x + 79, strings::SUSPECTED) }
+            { name(x + 177, strings::DEAD) }
+            <path class="wrong" d={box_at(x + 222)} />
+            <path class="crosses" d={format!("M{} {}l6 -6", x + 225, y - 2)} />
+            { name(x + 239, strings::WRONG) }
+        </g>
+    }
+}

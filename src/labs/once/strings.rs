@@ -1,0 +1,251 @@
+//! The lab's labels, and its outcome in sentences.
+
+use faultline_model::delivery::{self, DeliveryRun, Event, FirstTry, Numbered, Plan, Step, What, table};
+use faultline_model::tick::Tick;
+
+use super::settings::{OnceConfig, STEPS};
+use crate::platform::query_values::choice_word;
+
+pub const STAGE: &str = "What Ana pays";
+pub const CONTROLS: &str = "Story and steps";
+pub const HAPPENED: &str = "What happened";
+pub const HAPPENED_HINT: &str = "Choose a row of the picture, or one of these.";
+pub const ORDERS: &str = "All orders";
+pub const ORDERS_HINT: &str = "The worst that a crash can do, for each order (rows) and each transaction (columns). The other settings are yours.";
+pub const CHANCES: &str = "How often it comes again";
+pub const CHANCES_HINT: &str = "The rows above need no luck. These figures do: each closed form, and beside it \
+    50,000 simulated messages with their 95 % interval.";
+pub const CHANCES_HEAD: [&str; 3] = ["What", "Closed form", "Simulated"];
+pub const DELIVERIES: &str = "Deliveries of a message";
+pub const SETTINGS: &str = "Settings";
+pub const RESET: &str = "Start over";
+
+pub const ORDER_LABEL: &str = "Order of the steps";
+pub const TIE_LABEL: &str = "In one transaction";
+pub const NUMBER_LABEL: &str = "A new number for";
+pub const ERROR_LABEL: &str = "The first attempt to take the money";
+pub const HIDE_LABEL: &str = "The queue waits for “done”";
+pub const HIDE_HINT: &str = "Amazon SQS waits 30 s unless you change it, and 12 h at most.";
+pub const WORK_LABEL: &str = "Taking the money takes";
+pub const KEEP_LABEL: &str = "Numbers are kept for";
+pub const KEEP_HINT: &str = "A time, or forever. Stripe keeps its idempotency keys for at least 24 h.";
+pub const TRIES_LABEL: &str = "Tries before the queue gives up";
+pub const CRASHES_LABEL: &str = "Servers that crash at the same place";
+pub const LOSS_LABEL: &str = "Lost messages, in percent";
+
+pub const NO_DOUBLE: &str = "Nobody pays twice";
+pub const NO_LOSS: &str = "No payment is lost";
+
+/// What is one transaction.
+pub fn tie(tied: Option<[Step; 2]>) -> &'static str {
+    match tied {
+        None => "nothing",
+        Some([Step::Pay, Step::Note]) => "pay and note",
+        Some([Step::Pay, _]) => "pay and done",
+        Some(_) => "note and done",
+    }
+}
+
+/// What has a number of its own.
+pub fn numbered(numbered: Numbered) -> &'static str {
+    match numbered {
+        Numbered::Payment => "each payment",
+        Numbered::Try => "each try",
+        Numbered::Nothing => "nothing: there are no numbers",
+    }
+}
+
+/// How the first attempt ends.
+pub fn first_try(first: FirstTry) -> &'static str {
+    match first {
+        FirstTry::Works => "works",
+        FirstTry::FailsAndIsNoted => "ends in an error, which is noted",
+        FirstTry::Fails => "ends in an error, and nothing is noted",
+    }
+}
+
+/// A step on its card.
+pub fn short(step: Step) -> &'static str {
+    choice_word(step, STEPS)
+}
+
+/// What a server is told to do.
+pub fn long(step: Step) -> &'static str {
+    match step {
+        Step::Pay => "Take the money",
+        Step::Note => "Note the number",
+        Step::Confirm => "Say “done”",
+    }
+}
+
+/// Some steps on one card.
+pub fn unit(steps: &[Step]) -> String {
+    steps.iter().map(|step| short(*step)).collect::<Vec<_>>().join(" and ")
+}
+
+/// Servers are called by letters.
+pub fn server(server: u8) -> char {
+    char::from(b'A' + server)
+}
+
+/// How often somebody has paid.
+pub fn paid(n: u8) -> String {
+    match n {
+        0 => "never".to_owned(),
+        1 => "once".to_owned(),
+        2 => "twice".to_owned(),
+        n => format!("{n} times"),
+    }
+}
+
+/// Where the servers of a row crash.
+pub fn place(plan: &Plan, run: &DeliveryRun) -> String {
+    run.crash.map_or_else(|| "No crash".to_owned(), |at| format!("Crash before {}", unit(&plan.units()[at])))
+}
+
+/// A row in a line: `Crash before note: twice`.
+pub fn line(plan: &Plan, run: &DeliveryRun) -> String {
+    format!("{}: {}", place(plan, run), paid(run.n_paid))
+}
+
+/// The picture for those who do not see it.
+pub fn picture(plan: &Plan, runs: &[DeliveryRun]) -> String {
+    let lines: Vec<String> = runs.iter().map(|run| line(plan, run)).collect();
+    format!("How often Ana pays. {}.", lines.join(". "))
+}
+
+/// What stands below the last server of a row, whose number is `last`.
+pub fn below_last(run: &DeliveryRun, last: u8) -> String {
+    let end_of_first = run.events.iter().rev().find(|event| event.server == 0).map(|event| event.at);
+    let is_early = run.events.iter().any(|event| event.server == 1 && Some(event.at) < end_of_first);
+    let between = match last {
+        0 if run.crash.is_some() => "The queue thinks it is done".to_owned(),
+        1 if is_early => "A was still at work".to_owned(),
+        0 | 1 => String::new(),
+        2 => "B had it, too".to_owned(),
+        n => format!("B to {} had it, too", server(n - 1)),
+    };
+    match run.events.iter().any(|event| event.what == What::PutAside) {
+        true if between.is_empty() => "Then the queue gives up".to_owned(),
+        true => format!("{between}. The queue gives up"),
+        false => between,
+    }
+}
+
+/// Both promises, each with the runs that break it.
+pub fn promises(runs: &[DeliveryRun]) -> [(&'static str, Vec<&DeliveryRun>); 2] {
+    let broken = |is_broken: fn(u8) -> bool| runs.iter().filter(|run| is_broken(run.n_paid)).collect();
+    [(NO_DOUBLE, broken(|n| n > 1)), (NO_LOSS, broken(|n| n == 0))]
+}
+
+/// What is counted where the work takes a random time with this mean.
+pub fn two_at_once(work: Tick) -> String {
+    format!("A second server gets it, if the work takes {work} on average")
+}
+
+/// The worst that can happen: `once`, `twice`, `never or twice`.
+fn worst(runs: &[DeliveryRun]) -> String {
+    let mut wrong: Vec<u8> = runs.iter().map(|run| run.n_paid).filter(|n| *n != 1).collect();
+    wrong.sort_unstable();
+    wrong.dedup();
+    match wrong.is_empty() {
+        true => paid(1),
+        false => wrong.into_iter().map(paid).collect::<Vec<_>>().join(" or "),
+    }
+}
+
+/// What happened, in a sentence.
+pub fn event(plan: &Plan, Event { server: nth, what, .. }: &Event) -> String {
+    let name = server(*nth);
+    match what {
+        What::Taken if *nth == 0 => format!("The queue hands the payment to {name}."),
+        What::Taken => format!("The queue has not heard “done”, and hands the payment to {name}."),
+        What::Known { is_error: false } => format!("{name} finds the number: this payment has been dealt with."),
+        What::Known { is_error: true } => format!("{name} finds the number with an error, and gives the same error."),
+        What::Did(Step::Pay) => format!("{name} takes 80 from Ana."),
+        What::Did(Step::Note) => format!("{name} notes the number."),
+        What::Did(Step::Confirm) => format!("{name} tells the queue: “done”."),
+        What::Failed => format!("{name} tries to take the money, and gets an error."),
+        What::Undone if plan.tied.is_some() => {
+            format!("Another server was quicker, so the transaction of {name} is undone.")
+        }
+        What::Undone => format!("{name} finds that another server has noted the number."),
+        What::Crashed { before } => format!("{name} crashes before {}.", unit(&plan.units()[*before])),
+        What::PutAside => "The queue gives up and puts the payment aside. A person must look at it.".to_owned(),
+    }
+}
+
+/// Something that happened as a number, for fingerprints. The numbers never change.
+pub fn code(kind: What) -> u64 {
+    match kind {
+        What::Taken => 0,
+        What::Known { is_error } => 1 + u64::from(is_error),
+        What::Did(step) => 3 + step as u64,
+        What::Failed => 6,
+        What::Undone => 7,
+        What::PutAside => 8,
+        What::Crashed { before } => 9 + before as u64,
+    }
+}
+
+/// When something happened, and what: the lines of a run.
+pub fn run_lines(plan: &Plan, run: &DeliveryRun) -> Vec<(String, String)> {
+    run.events.iter().map(|it| (when(it.at), event(plan, it))).collect()
+}
+
+fn when(at: Tick) -> String {
+    if at == Tick::ZERO { "0 s".to_owned() } else { at.to_string() }
+}
+
+/// The worst that a crash can do with another order and another transaction.
+pub fn worst_of(plan: &Plan, order: [Step; 3], tied: Option<[Step; 2]>) -> String {
+    worst(&table(&Plan { order, tied, crashes: plan.crashes.max(1), ..*plan }))
+}
+
+/// How many orders of separate steps never charge anybody twice and never forget a payment.
+pub fn safe_orders(plan: &Plan) -> String {
+    let is_safe = |order| worst_of(plan, order, None) == paid(1);
+    match delivery::ORDERS.into_iter().filter(|order| is_safe(*order)).count() {
+        0 => "Orders of separate steps that always charge once: none of 6".to_owned(),
+        n => format!("Orders of separate steps that always charge once: {n} of 6"),
+    }
+}
+
+/// The outcome as lines of text, fit for a document; also what evidence is held against.
+pub fn report(config: &OnceConfig, runs: &[DeliveryRun]) -> String {
+    let plan = &config.plan;
+    let units: Vec<String> = plan.units().iter().map(|steps| unit(steps)).collect();
+    let mut lines = vec![format!("Steps: {}", units.join(", then "))];
+    lines.extend(runs.iter().map(|run| line(plan, run)));
+    lines.extend(promises(runs).iter().map(|(name, broken)| {
+        let verdict = if broken.is_empty() { "kept" } else { "broken" };
+        format!("{name}: {verdict}")
+    }));
+    lines.push(safe_orders(plan));
+    if let Some(run) = config.chosen_run(runs) {
+        lines.push(format!("{}, step by step:", place(plan, run)));
+        lines.extend(run_lines(plan, run).into_iter().map(|(at, sentence)| format!("{at}: {sentence}")));
+    }
+    lines.join("\n").replace('\u{a0}', " ")
+}
+
+/// Goals of challenges.
+pub fn goal_always(n: u8) -> String {
+    format!("Ana pays {} in every row", paid(n))
+}
+
+pub fn goal_sometimes(n: u8) -> String {
+    format!("In at least one row, Ana pays {}", paid(n))
+}
+
+pub fn goal_crashes(n: u8) -> String {
+    format!("Servers that crash at the same place: {n}")
+}
+
+pub fn goal_last(step: &str) -> String {
+    format!("The last step is {step}")
+}
+
+pub fn goal_apart(steps: &str) -> String {
+    format!("“{steps}” is not the transaction")
+}

@@ -1,0 +1,234 @@
+//! The picture as SVG: a row for each place where a server can crash, read from left to right.
+//!
+//! Solid cards are steps that were done, empty ones were not. A jagged line is a crash, and what it cut off is hatched.
+
+use faultline_model::delivery::{DeliveryRun, Plan, Step};
+use yew::prelude::*;
+
+use super::strings;
+use super::view_model::{Fate, RowVm, ServerVm, row, tied_from};
+use crate::viz::avatar::{Mood, face};
+use crate::viz::primitives::{Rows, machine, pressable, tear, text};
+
+/// The sizes of an arrangement, in the picture's own units.
+struct Frame {
+    width: i32,
+    height: i32,
+    /// Above the first row, and from one row to the next.
+    head: i32,
+    pitch: i32,
+    /// The middles of both servers and of Ana.
+    servers: [i32; 2],
+    ana: i32,
+    /// A server's size, and where its first card stands from its left edge.
+    server: [i32; 2],
+    first_card: i32,
+    /// From one card to the next, and how large one is.
+    step: i32,
+    card: i32,
+    /// The size of letters: of heads and notes, of a server's name, of what Ana pays.
+    letters: [i32; 3],
+    /// From Ana's middle to the first card that she pays, and how many of them there is room for.
+    paid: i32,
+    paid_max: u8,
+    /// Ana's scale.
+    scale: &'static str,
+}
+
+const WIDE: Frame = Frame {
+    width: 900,
+    height: 584,
+    head: 48,
+    pitch: 136,
+    servers: [158, 458],
+    ana: 668,
+    server: [262, 84],
+    first_card: 92,
+    step: 67,
+    card: 43,
+    letters: [17, 32, 23],
+    paid: 54,
+    paid_max: 3,
+    scale: "scale(.92)",
+};
+const NARROW: Frame = Frame {
+    width: 390,
+    height: 402,
+    head: 30,
+    pitch: 92,
+    servers: [74, 214],
+    ana: 312,
+    server: [130, 54],
+    first_card: 44,
+    step: 34,
+    card: 25,
+    letters: [13, 21, 16],
+    paid: 22,
+    paid_max: 2,
+    scale: "scale(.56)",
+};
+
+/// The picture. Its rows can be pressed if somebody listens.
+pub fn drawing(plan: &Plan, runs: &[DeliveryRun], is_narrow: bool, rows: Option<&Rows>) -> Html {
+    let frame = if is_narrow { &NARROW } else { &WIDE };
+    let Frame { width, height, head, servers, server, ana, .. } = *frame;
+    let heads = [
+        (servers[0] - server[0] / 2, if is_narrow { "First server" } else { "The first server" }),
+        (servers[1] - server[0] / 2, if is_narrow { "The next one" } else { "The next server" }),
+        (ana - frame.card * 6 / 7, "Ana pays"),
+    ];
+    let has_next = runs.len() > 1 || runs.iter().any(|run| row(plan, run).last.is_some());
+    let heads = heads.into_iter().filter(|(x, _)| has_next || *x != heads[1].0);
+    html! {
+        <svg class="people-picture crash-picture" role={if rows.is_some() { "group" } else { "img" }}
+            aria-label={strings::picture(plan, runs)} viewBox={format!("0 0 {width} {height}")}>
+            { for heads.map(|(x, name)| frame.text("start soft", [x, head - 10], 0, name)) }
+            { for runs.iter().enumerate().map(|(at, run)| frame.row(plan, run, at, rows)) }
+            { if runs.len() == 1 { frame.meaning(plan) } else { frame.no_crash_between(plan, runs.len()) } }
+        </svg>
+    }
+}
+
+/// A step as a card of that size around a place. The one that ends it all is round.
+pub fn icon(step: Step, [x, y]: [i32; 2], size: i32, fate: Fate) -> Html {
+    let (at, corner) = (-size / 2, if step == Step::Confirm { size / 2 } else { 3 });
+    let rect = |class: &'static str| {
+        let [at, size, corner] = [at, size, corner].map(|n| n.to_string());
+        html! { <rect {class} x={at.clone()} y={at} width={size.clone()} height={size} rx={corner} /> }
+    };
+    let transform = format!("translate({x} {y})");
+    let part = |percent: i32| size * percent / 100;
+    match (fate, step) {
+        (Fate::NotDone, _) => html! { <g {transform}>{ rect("free") }</g> },
+        (_, Step::Pay) => html! {
+            <g class={if fate == Fate::Failed { "value failed" } else { "value" }} {transform}>
+                { rect("") }
+                <text y={part(20).to_string()} font-size={part(53).to_string()}>{ "80" }</text>
+            </g>
+        },
+        (_, Step::Note) => {
+            let (x, y) = (part(26), part(20));
+            html! {
+                <g class="value" {transform}>
+                    { rect("") }
+                    <path class="written" d={format!("M{} {}H{x}M{} 0H{x}M{} {y}H{}", -x, -y, -x, -x, part(8))} />
+                </g>
+            }
+        }
+        (_, Step::Confirm) => {
+            let tick = [-19, 2, -5, 16, 21, -15].map(|n| part(n).to_string()).join(" ");
+            html! {
+                <g class="word saved" {transform}>
+                    <circle r={part(46).to_string()} /><path d={format!("M{tick}")} />
+                </g>
+            }
+        }
+    }
+}
+
+impl Frame {
+    fn text(&self, class: &'static str, place: [i32; 2], size: usize, content: impl Into<AttrValue>) -> Html {
+        text(class, place, self.letters[size], content)
+    }
+
+    fn middle(&self, at: usize) -> i32 {
+        self.head + self.pitch * at as i32 + self.server[1] / 2 + self.pitch / 10
+    }
+
+    fn row(&self, plan: &Plan, run: &DeliveryRun, at: usize, rows: Option<&Rows>) -> Html {
+        let (vm, y) = (row(plan, run), self.middle(at));
+        let reach = [[4, y - self.server[1] / 2 - self.pitch / 10], [self.width - 8, self.pitch - 8]];
+        let below_last = [self.servers[1], y + self.server[1] / 2 + self.letters[0] + 3];
+        let parts = html! {
+            <>
+                <path class="cable" d={format!("M{} {y}H{}", self.servers[0], self.ana)} />
+                { self.server(plan, &vm.first, [self.servers[0], y]) }
+                <g class="later">
+                    { vm.last.as_ref().map(|last| self.server(plan, last, [self.servers[1], y])).unwrap_or_default() }
+                    { self.text("soft halo", below_last, 0, vm.note.clone()) }
+                    { self.pays(&vm, y) }
+                </g>
+            </>
+        };
+        pressable(at, rows, strings::line(plan, run), reach, parts)
+    }
+
+    fn server(&self, plan: &Plan, vm: &ServerVm, [x, y]: [i32; 2]) -> Html {
+        let [width, height] = self.server;
+        let (left, right) = (x - width / 2, x + width / 2);
+        let place = |at: usize| left + self.first_card + self.step * at as i32;
+        let card = |(at, (step, fate)): (usize, &(Step, Fate))| icon(*step, [place(at), y], self.card, *fate);
+        let name_at = [left + self.first_card / 4 + self.letters[1] / 8, y + self.letters[1] / 3];
+        let torn = vm.cut.map(|cut| place(cut) - self.step / 2);
+        html! {
+            <g class={if vm.is_idle { "server idle" } else { "server" }}>
+                { machine([x, y], self.server) }
+                { self.text("", name_at, 1, vm.name.to_string()) }
+                { tied_from(plan).map(|at| self.tied([place(at), y])).unwrap_or_default() }
+                { for vm.steps.iter().enumerate().map(card) }
+                { torn.map(|torn| tear([torn, y], [right, height])).unwrap_or_default() }
+            </g>
+        }
+    }
+
+    /// The frame around two steps that are one transaction, of which the first stands there.
+    fn tied(&self, [x, y]: [i32; 2]) -> Html {
+        let (edge, height) = (self.card / 2 + self.card / 7, self.card + self.card / 3);
+        html! {
+            <rect class="tied" x={(x - edge).to_string()} y={(y - height / 2).to_string()}
+                width={(self.step + 2 * edge).to_string()} height={height.to_string()} rx="5" />
+        }
+    }
+
+    /// Ana, and what she has paid.
+    fn pays(&self, vm: &RowVm, y: i32) -> Html {
+        let (mood, paid_class) = if vm.n_paid == 1 { (Mood::Good, "start good") } else { (Mood::Bad, "start bad") };
+        let (size, left) = (self.card, self.ana + self.paid);
+        let card = |at: i32| {
+            let place = [left + size / 2 + at * (size + size / 6), y - size / 3];
+            html! { <g key={at} class={(at > 0).then_some("lost")}>{ icon(Step::Pay, place, size, Fate::Done) }</g> }
+        };
+        html! {
+            <>
+                <g class={classes!("person", "ana", mood.class())} transform={format!("translate({} {y})", self.ana)}>
+                    <g transform={self.scale}>{ face(0, mood) }</g>
+                </g>
+                { for (0..i32::from(vm.n_paid.min(self.paid_max))).map(card) }
+                { if vm.n_paid == 0 { self.nothing_paid([left, y - size / 3 - size / 2]) } else { Html::default() } }
+                { self.text(paid_class, [left, y + size / 3 + self.letters[2] * 5 / 6], 2, strings::paid(vm.n_paid)) }
+            </>
+        }
+    }
+
+    /// The place of a card that is missing.
+    fn nothing_paid(&self, [x, y]: [i32; 2]) -> Html {
+        let [x, y, size] = [x, y, self.card].map(|n| n.to_string());
+        html! { <rect class="free none" {x} {y} width={size.clone()} height={size} rx="3" /> }
+    }
+
+    /// While there is one row alone: what the cards stand for.
+    fn meaning(&self, plan: &Plan) -> Html {
+        let is_wide = self.width > 600;
+        let steps = plan.units().into_iter().flatten().enumerate();
+        let part = |(at, step): (usize, Step)| {
+            let at = at as i32;
+            let size = self.card * 2;
+            let (place, text) = match is_wide {
+                true => ([170 + 280 * at, 330], [170 + 280 * at, 330 + size]),
+                false => ([72, 170 + 76 * at], [118, 176 + 76 * at]),
+            };
+            let class = if is_wide { "" } else { "start" };
+            let label = self.text(class, text, 2, strings::long(step));
+            html! { <g key={at}>{ icon(step, place, size, Fate::Done) }{ label }</g> }
+        };
+        html! { <g class="meaning">{ for steps.map(part) }</g> }
+    }
+
+    /// In the place of the row that a transaction spares.
+    fn no_crash_between(&self, plan: &Plan, n_rows: usize) -> Html {
+        let unit = plan.units().into_iter().find(|unit| unit.len() > 1);
+        let Some(unit) = unit.filter(|_| n_rows < 4) else { return Html::default() };
+        let sentence = format!("No crash fits between {} any more.", strings::unit(&unit));
+        self.text("start soft", [self.servers[0] - self.server[0] / 2, self.middle(n_rows)], 2, sentence)
+    }
+}

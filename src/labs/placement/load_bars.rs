@@ -1,0 +1,211 @@
+//! What each server has to do under one strategy, as bars beside a fair share: the picture of lessons and previews.
+//!
+//! Measures that load the servers alike share a chart, so that there are no more charts than there is to tell.
+
+use faultline_model::placement::ring::letters;
+use yew::prelude::*;
+
+use super::run::{Measure, PlacementRun, StrategyOutcome};
+use super::strings;
+use super::view_model::busiest;
+
+/// Two measures are alike if no server differs by more than this, in thousandths of an equal share.
+const ALIKE: u32 = 50;
+/// From how many thousandths of its fair share on a server has too much to do.
+const HOT: u32 = 1_300;
+/// The shortest scale, in thousandths of an equal share: what is nearly even looks so.
+const SCALE_MIN: u32 = 2_000;
+
+/// The widest that a chart gets, and from one to the next.
+const CHART: i32 = 560;
+const GAP: i32 = 36;
+/// Above the bars, for two lines of words; below them, for one; left of them, for the names.
+const HEAD: i32 = 60;
+const FOOT: i32 = 34;
+const NAMES: i32 = 26;
+/// All bars of a chart together, and the least and most of one. On a phone they are lower, since the charts stand below
+/// each other.
+const BARS: i32 = 300;
+const ROW: (i32, i32) = (9, 34);
+const ROW_NARROW: i32 = 26;
+/// A lower bar has no name of its own, unless it is the one to look at.
+const NAMED: i32 = 16;
+
+/// Bars for one measure, or for several that are alike.
+struct Chart {
+    measures: Vec<Measure>,
+    /// What each server does, in thousandths of an equal share of what people ask for.
+    shares: Vec<u32>,
+    /// The server that has too much to do.
+    hot: Option<usize>,
+}
+
+/// The picture. On a phone the charts stand one below the other.
+pub fn shares(run: &PlacementRun, outcome: &StrategyOutcome, is_narrow: bool) -> Html {
+    let charts = charts(run, outcome);
+    let (width, n) = (if is_narrow { 360 } else { 900 }, charts.len() as i32);
+    let step = if is_narrow { width } else { (width + GAP) / n };
+    let chart = (step - if is_narrow { 0 } else { GAP }).min(CHART);
+    let left = if is_narrow || n > 1 { 0 } else { (width - chart) / 2 };
+    let row = (BARS / run.nodes.n().max(1) as i32).clamp(ROW.0, if is_narrow { ROW_NARROW } else { ROW.1 });
+    let height = HEAD + row * run.nodes.n() as i32 + FOOT;
+    let most = charts.iter().flat_map(|chart| &chart.shares).copied().max().unwrap_or_default();
+    let frame = Frame { room: chart - NAMES, row, scale: most.max(SCALE_MIN) };
+    let place = |at: i32| if is_narrow { (0, at * height) } else { (left + at * step, 0) };
+    let sentences: Vec<String> = charts.iter().map(|chart| chart.sentence(run, outcome)).collect();
+    let drawn = (0..).zip(&charts).map(|(at, chart)| {
+        let (x, y) = place(at);
+        html! { <g key={at} transform={format!("translate({x} {y})")}>{ frame.chart(run, outcome, chart) }</g> }
+    });
+    let height = if is_narrow { height * n } else { height };
+    html! {
+        <svg class="shares" role="img" aria-label={sentences.join(" ")} viewBox={format!("0 0 {width} {height}")}>
+            { for drawn }
+        </svg>
+    }
+}
+
+/// The charts that it takes: a measure that is like the one before it stands with that one.
+fn charts(run: &PlacementRun, outcome: &StrategyOutcome) -> Vec<Chart> {
+    let mut charts: Vec<Chart> = Vec::new();
+    for measure in Measure::ALL {
+        let shares = run.shares(outcome, measure);
+        let is_like = |chart: &&mut Chart| chart.shares.iter().zip(&shares).all(|(a, b)| a.abs_diff(*b) <= ALIKE);
+        if let Some(chart) = charts.iter_mut().find(is_like) {
+            chart.measures.push(measure);
+            continue;
+        }
+        let most = busiest(&shares, &run.fair);
+        let is_hot = run.skew(outcome, measure, most) >= HOT;
+        charts.push(Chart { measures: vec![measure], shares, hot: is_hot.then_some(most) });
+    }
+    charts
+}
+
+impl Chart {
+    fn sentence(&self, run: &PlacementRun, outcome: &StrategyOutcome) -> String {
+        format!(
+            "{}: {}.",
+            strings::measures(&self.measures),
+            strings::share_said(run, outcome, self.measures[0], self.hot)
+        )
+    }
+}
+
+/// How bars are drawn.
+struct Frame {
+    /// How long the longest is.
+    room: i32,
+    row: i32,
+    scale: u32,
+}
+
+impl Frame {
+    fn length(&self, share: u32) -> i32 {
+        (u64::from(share) * self.room as u64 / u64::from(self.scale)) as i32
+    }
+
+    fn chart(&self, run: &PlacementRun, outcome: &StrategyOutcome, chart: &Chart) -> Html {
+        let top = |node: usize| HEAD + node as i32 * self.row;
+        let gap = if self.row >= NAMED { 4 } else { 1 };
+        let bar = |(node, share): (usize, &u32)| {
+            let (length, height) = (self.length(*share), self.row - 2 * gap);
+            let class = if chart.hot == Some(node) { "bar hot" } else { "bar" };
+            let outline = format!("M{NAMES} {}h{length}v{height}h-{length}z", top(node) + gap);
+            html! { <path key={node} {class} d={outline} /> }
+        };
+        let name = |node: usize| {
+            let y = top(node) + self.row / 2 + 6;
+            html! { <text key={node} class="name" x="8" y={y.to_string()}>{ letters(node as u16) }</text> }
+        };
+        let is_named = |node: &usize| self.row >= NAMED || chart.hot == Some(*node);
+        let fair =
+            |(node, share): (usize, &u32)| format!("M{} {}v{}", NAMES + self.length(*share), top(node), self.row);
+        let foot = top(run.fair.len()) + 20;
+        let mark = (NAMES + self.length(run.fair[0])).max(48);
+        let fair_share = strings::FAIR_SHARE.to_lowercase();
+        html! {
+            <>
+                <text class="title" x="0" y="18">{ strings::measures(&chart.measures) }</text>
+                <text class={if chart.hot.is_some() { "said hot" } else { "said" }} x="0" y="42">
+                    { strings::share_said(run, outcome, chart.measures[0], chart.hot) }
+                </text>
+                { for chart.shares.iter().enumerate().map(bar) }
+                { for (0..run.fair.len()).filter(is_named).map(name) }
+                <path class="fair" d={run.fair.iter().enumerate().map(fair).collect::<String>()} />
+                <text class="fair" x={mark.to_string()} y={foot.to_string()}>{ fair_share }</text>
+            </>
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::setting::Config;
+    use crate::labs::placement::settings::PlacementConfig;
+    use crate::ssg::render;
+
+    #[derive(Properties, PartialEq)]
+    struct SharesProps {
+        is_narrow: bool,
+    }
+
+    #[component]
+    fn Shares(props: &SharesProps) -> Html {
+        let (config, _) = PlacementConfig::from_query("data=users&access=celebrity&hot=1&show=hash");
+        let run = PlacementRun::of(&config);
+        shares(&run, run.outcome(config.shown), props.is_narrow)
+    }
+
+    #[test]
+    fn three_charts_stand_side_by_side_or_below_each_other() {
+        let places = |is_narrow: bool| {
+            let drawn = render::<Shares>(SharesProps { is_narrow });
+            let places = drawn.split("translate(").skip(1).map(|rest| rest.split(')').next().unwrap_or_default());
+            places.map(str::to_owned).collect::<Vec<_>>()
+        };
+        assert_eq!(places(false), ["0 0", "312 0", "624 0"]);
+        assert_eq!(places(true), ["0 0", "0 250", "0 500"]);
+    }
+
+    fn share_lines(query: &str) -> Vec<String> {
+        let (config, notes) = PlacementConfig::from_query(query);
+        assert!(notes.is_empty(), "{notes:?}");
+        let run = PlacementRun::of(&config);
+        let outcome = run.outcome(config.shown);
+        charts(&run, outcome).iter().map(|chart| chart.sentence(&run, outcome)).collect()
+    }
+
+    #[test]
+    fn what_loads_the_servers_alike_is_told_once() {
+        assert_eq!(
+            share_lines("data=names&access=uniform&show=range"),
+            ["Data, reads and writes: A has 1.5 times its fair share."]
+        );
+        assert_eq!(
+            share_lines("data=sensors&access=uniform&show=adapted"),
+            ["Data and reads: about the same on every server.", "Writes: F has 6 times its fair share."]
+        );
+    }
+
+    #[test]
+    fn a_read_that_asks_ten_times_is_more_work_and_no_larger_share() {
+        assert_eq!(
+            share_lines("data=users&access=celebrity&show=hash"),
+            ["Data: about the same on every server.", "Reads and writes: D has 2.5 times its fair share."]
+        );
+        assert_eq!(
+            share_lines("data=users&access=celebrity&hot=1&show=hash"),
+            [
+                "Data: about the same on every server.",
+                "Reads: 3.7 times the work for the servers.",
+                "Writes: at most 1.2 times a fair share."
+            ]
+        );
+        assert_eq!(
+            share_lines("data=users&access=uniform&show=random"),
+            ["Data: about the same on every server.", "Reads and writes: 6 times the work for the servers."]
+        );
+    }
+}

@@ -1,0 +1,708 @@
+//! The lab's labels and sentences.
+
+use faultline_model::ids::Endpoint;
+use faultline_model::placement::dataset::DataKind;
+use faultline_model::placement::own::ImportedKeys;
+use faultline_model::placement::ring::letters;
+use faultline_model::placement::salt::Side;
+use faultline_model::placement::strategy::Strategy;
+use faultline_model::tick::Tick;
+
+use super::routing::Routed;
+use super::run::{Asked, Measure, N_NEXT, PlacementRun, Sizing, StrategyOutcome, sizings};
+use super::settings::{AccessKind, PlacementConfig, Source, show_weights, show_zipf};
+use super::view_model::busiest as busiest_of;
+use crate::ui::format::grouped;
+use crate::viz::strings::called;
+
+pub const STAGE: &str = "What each server has to do";
+pub const STRATEGIES: &str = "Five strategies";
+pub const STRATEGIES_LABEL: &str = "The same keys, placed by five strategies";
+pub const STAGE_HINT: &str = "Each lane is a server. On the left, a mark means that this server has the key at that place. On the right, a bar shows how much the server carries, and the dashed line is its fair share. Choose a strategy to see its figures.";
+pub const MEASURES: &str = "Measure";
+pub const ASKS: &str = "Servers asked for";
+pub const WORKING: &str = "Placing the keys …";
+pub const STOPPED: &str = "Stopped. You still see the results of the old settings.";
+pub const STOP: &str = "Stop";
+pub const GO_ON: &str = "Continue";
+
+pub const SETTINGS: &str = "Settings";
+pub const DATA: &str = "Kind of keys";
+pub const N_KEYS: &str = "Number of keys";
+pub const ACCESS: &str = "Requests";
+pub const ZIPF: &str = "Exponent of Zipf’s law";
+pub const CELEBRITY: &str = "The celebrity’s share of all requests";
+pub const NODES: &str = "Servers";
+pub const SHARDS: &str = "Shards in total";
+pub const MORE: &str = "More settings";
+pub const WEIGHTS: &str = "Weights of the servers";
+pub const WEIGHTS_HINT: &str = "One number per server, such as 4 2 1. A server without a number has the weight 1. The table of the chosen strategy shows the effect.";
+pub const RESET: &str = "Start over";
+
+pub const DETAILS: &str = "The chosen strategy";
+pub const STRATEGY: &str = "Strategy";
+pub const DETAILS_COLUMNS: [&str; 6] = ["Server", "Shards", "Keys", "Data", "Reads", "Writes"];
+pub const DETAILS_HINT: &str = "In brackets: the load as a multiple of the server’s fair share. A server with twice the weight has twice the fair share.";
+
+pub const TOUCH: &str = "What a request touches";
+pub const TOUCH_HINT: &str = "All these servers are asked at the same time, and the slowest one decides how long the request takes. Each server keeps its keys in order, so it reads only the keys that it returns. But when you ask for the next hundred keys, each server must offer its own first hundred, because it might have all of them.";
+pub const WHY_RANDOM: &str = "Random placement is as even as hashing, and it needs no knowledge of the keys. But later nothing says where a key went. So every read must ask every server, even for a key that does not exist. A hash is just as even, and it always gives the same server for the same key.";
+
+pub const HOT: &str = "Hot keys and salting";
+pub const N_HOT: &str = "Number of hot names to salt";
+pub const SALTS: &str = "Sub-keys per name";
+pub const SIDE: &str = "Salt";
+pub const NOT_SALTED: &str =
+    "Nothing is salted yet. Split the hottest names into sub-keys, and see what reads and writes cost.";
+pub const HOT_COLUMNS: [&str; 3] =
+    ["Busiest server, × its fair share", "Reads: before → salted", "Writes: before → salted"];
+pub const HOT_HINT: &str = "A write to a salted name goes to one of its sub-keys, name#00 to name#09, so the writes are spread. A read cannot know which sub-key has the data. It must ask for all of them, so the reads multiply. Every client also needs the list of salted names. Without it, a client looks for the plain name and finds nothing.";
+
+pub const SIZING: &str = "How many shards do you need?";
+pub const GB: &str = "Data now, in GB";
+pub const MB_S: &str = "Transfer speed of a server, in MB/s";
+pub const OVERHEAD: &str = "Memory per shard, in MB";
+pub const SIZING_HINT: &str = "You choose a fixed number once, and each shard grows with the data. If you split each shard at 10 GB, as HBase does by default, the size stays and the number grows. Even an empty shard needs some memory: about 2 MB in HBase, and about 40 MB according to AWS’s advice for OpenSearch. If a server is lost, the other servers share the work of restoring its shards from copies.";
+
+pub const SIZING_COLUMNS: [&str; 6] =
+    ["Shards", "Number", "Size of each", "Time to move one", "Time to replace a lost server", "Memory per server"];
+pub const OWN: &str = "Your own keys";
+pub const OWN_LINK: &str = "This list is too long for a link. A copied link names it, and asks \
+    the person who opens it for the same list.";
+
+pub const OWN_MISSING: &str = "The keys of this link are missing";
+pub const NO_OWN: &str =
+    "This page does not have your keys yet, so it shows generated posts. Paste or open a list below.";
+
+pub const SEED: &str = "Seed";
+
+/// A strategy’s name.
+pub fn strategy(strategy: Strategy) -> &'static str {
+    match strategy {
+        Strategy::RangeFixed => "Key range, fixed",
+        Strategy::RangeAdapted => "Key range, adapted",
+        Strategy::Hash => "Hash of key",
+        Strategy::Random => "Random",
+        Strategy::Compound => "Compound key",
+    }
+}
+
+/// What a strategy does, in a few words.
+pub fn gist(strategy: Strategy) -> &'static str {
+    match strategy {
+        Strategy::RangeFixed => "equal steps over all possible keys",
+        Strategy::RangeAdapted => "boundaries from a sample",
+        Strategy::Hash => "equal steps over the hashes",
+        Strategy::Random => "a random server",
+        Strategy::Compound => "hash of the part before /, then in order",
+    }
+}
+
+/// What a measure is called.
+pub fn measure(measure: Measure) -> &'static str {
+    match measure {
+        Measure::Data => "Data",
+        Measure::Reads => "Reads",
+        Measure::Writes => "Writes",
+    }
+}
+
+/// Several measures together: `Data, reads and writes`.
+pub fn measures(all: &[Measure]) -> String {
+    let names: Vec<String> = all.iter().map(|which| measure(*which).to_lowercase()).collect();
+    let listed = match names.as_slice() {
+        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
+        _ => names.concat(),
+    };
+    let (first, rest) = listed.split_at(1);
+    first.to_uppercase() + rest
+}
+
+/// What comes to the servers of a measure, in a few words: more work for all, too much for one, or about the same.
+pub fn share_said(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure, hot: Option<usize>) -> String {
+    let factor = |thousandths: u32| {
+        let tenths = (thousandths + 50) / 100;
+        if tenths.is_multiple_of(10) { (tenths / 10).to_string() } else { format!("{}.{}", tenths / 10, tenths % 10) }
+    };
+    let work = run.work(outcome, measure);
+    let (node, most) = most(run, outcome, measure);
+    match hot {
+        _ if work > 1_050 => format!("{} times the work for the servers", factor(work)),
+        Some(_) => format!("{} has {} times its fair share", letters(node as u16), factor(most)),
+        None if most > 1_100 => format!("at most {} times a fair share", factor(most)),
+        None => "about the same on every server".to_owned(),
+    }
+}
+
+/// What keys are of.
+pub fn source(source: Source) -> &'static str {
+    match source {
+        Source::Made(DataKind::Posts) => "posts: user and time",
+        Source::Made(DataKind::Users) => "user ids, in order of sign-up",
+        Source::Made(DataKind::Names) => "names, some letters more common",
+        Source::Made(DataKind::Sensors) => "sensor readings by time",
+        Source::Own => "your own",
+    }
+}
+
+fn things(run: &PlacementRun, config: &PlacementConfig) -> &'static str {
+    match run.placed.kind {
+        Some(DataKind::Posts) if config.source == Source::Own => "posts, because the link’s own keys are missing",
+        Some(DataKind::Posts) => "posts",
+        Some(DataKind::Users) => "user ids",
+        Some(DataKind::Names) => "names",
+        Some(DataKind::Sensors) => "sensor readings",
+        None => "own keys",
+    }
+}
+
+/// How requests are spread.
+pub fn access(access: AccessKind) -> &'static str {
+    match access {
+        AccessKind::Uniform => "all keys equally often",
+        AccessKind::Zipf => "a few keys very often (Zipf)",
+        AccessKind::Celebrity => "one celebrity",
+    }
+}
+
+/// `1 node`, `2 nodes`.
+pub fn counted(n: u64, noun: &str) -> String {
+    match n {
+        1 => format!("1 {noun}"),
+        n => format!("{} {noun}s", grouped(n)),
+    }
+}
+
+/// Thousandths as a multiple: `4.31 ×`.
+pub fn times(thousandths: u32) -> String {
+    let hundredths = (u64::from(thousandths) + 5) / 10;
+    format!("{}.{:02}\u{a0}×", hundredths / 100, hundredths % 100)
+}
+
+/// The line above which a server has too much to do.
+pub const FAIR_SHARE: &str = "A fair share";
+pub const FAIR_SHARE_LINES: [&str; 2] = ["A fair", "share"];
+/// What is the celebrity's, in a picture.
+pub const FOR_CLEO: &str = "for Cleo";
+
+/// What a circle is, if there are so many.
+pub fn one_of(n: u32, of: Measure) -> String {
+    match of {
+        Measure::Data => format!("1/{n} of the data"),
+        _ => format!("1 of {n} {}", measure(of).to_lowercase()),
+    }
+}
+
+/// What Ana says at a server that has too much to do, perhaps because of a celebrity.
+pub fn too_much(server: &str, of: Measure, is_hers: bool) -> [String; 2] {
+    match (of, is_hers) {
+        (Measure::Data, _) => [format!("{server} has the most,"), "and is full first".to_owned()],
+        (_, true) => ["I only wait", "because of her"].map(str::to_owned),
+        (_, false) => [format!("{server} is too busy,"), "and I wait".to_owned()],
+    }
+}
+
+/// What Ana says of a key that was split into so many.
+pub fn fetches(n: u16) -> [String; 2] {
+    ["For one read, I must".to_owned(), format!("fetch all {n} parts")]
+}
+
+/// What Ana says of reading the next keys, if so many servers have them.
+pub fn asks_for_next(n_servers: usize) -> [String; 2] {
+    let rest = format!("for {N_NEXT} in a row");
+    match n_servers {
+        0 | 1 => ["I ask one server".to_owned(), rest],
+        n => [format!("I must ask all {n}"), rest],
+    }
+}
+
+/// The queues in a sentence, from how many thousandths of its fair share each server has.
+pub fn crowd(of: Measure, thousandths: &[u32]) -> String {
+    let one = |(node, share): (usize, &u32)| format!("{} {}", called(Endpoint::Replica(node as u8)), times(*share));
+    let all: Vec<String> = thousandths.iter().enumerate().map(one).collect();
+    format!("{} compared with a fair share: {}.", measure(of), all.join(", "))
+}
+
+/// A part of a whole in percent, with one decimal.
+pub fn percent(part: u64, whole: u64) -> String {
+    let tenths = (u128::from(part) * 2_000 / u128::from(whole.max(1))).div_ceil(2);
+    format!("{}.{}\u{a0}%", tenths / 10, tenths % 10)
+}
+
+/// The head of the marks.
+pub fn keys_in_order(run: &PlacementRun) -> String {
+    let (n_drawn, n) = (run.placed.drawn.len(), run.placed.n_keys);
+    match n_drawn == n {
+        true => format!("{} keys in order", grouped(n as u64)),
+        false => format!("{n_drawn} of {} keys, in order", grouped(n as u64)),
+    }
+}
+
+/// The busiest node of a measure, by its own fair share: which, and how many times that share it carries.
+pub fn most(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> (usize, u32) {
+    let shares = run.shares(outcome, measure);
+    let node = busiest_of(&shares, &run.fair);
+    (node, run.times_fair(shares[node], node))
+}
+
+/// Whether all nodes carry the same multiple of their share.
+fn is_alike(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> bool {
+    let shares = run.shares(outcome, measure);
+    let times = |node: usize| run.times_fair(shares[node], node);
+    shares.len() > 1 && (1..shares.len()).all(|node| times(node) == times(0))
+}
+
+/// What stands over a column of bars.
+pub fn busiest(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> String {
+    let (node, share) = most(run, outcome, measure);
+    match is_alike(run, outcome, measure) {
+        true => format!("{} on all", times(share)),
+        false => format!("{} on {}", times(share), letters(node as u16)),
+    }
+}
+
+/// A strategy's loads, in a sentence.
+pub fn outcome_sentence(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
+    let part = |which: Measure| {
+        let measure_name = measure(which).to_lowercase();
+        format!("{measure_name} {}", busiest(run, outcome, which).replacen("×", "× the fair share", 1))
+    };
+    let parts: Vec<String> = Measure::ALL.map(part).into();
+    format!("{}: {}", strategy(outcome.strategy), parts.join("; "))
+}
+
+/// Below this many requests in a hundred a key is one of many.
+const HOT_PERCENT: u64 = 1;
+
+/// The key and the shard with most requests under the strategy that is looked at.
+pub fn hottest(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
+    let shards = &run.placed.loads[outcome.strategy as usize].shards;
+    let requests = |at: usize| shards[at].reads + shards[at].writes;
+    let hottest = (1..shards.len()).fold(0, |best, at| if requests(at) > requests(best) { at } else { best });
+    let all = run.total(Measure::Reads) + run.total(Measure::Writes);
+    let shard = format!("Shard {hottest} gets {} of all requests", percent(requests(hottest), all));
+    let picked = &run.placed.hottest;
+    let n_requests = u64::from(picked.reads) + u64::from(picked.writes);
+    match n_requests * 100 >= all * HOT_PERCENT {
+        true => {
+            let key = super::key_import::shown(&picked.key);
+            format!("{shard}. The key {key} alone gets {}.", percent(n_requests, all))
+        }
+        false => format!("{shard}. No single key stands out."),
+    }
+}
+
+/// The fullest shard of a strategy, and how much is in it.
+pub fn fullest_shard(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
+    let shards = &run.placed.loads[outcome.strategy as usize].shards;
+    let fuller = |best: usize, at: usize| if shards[at].bytes > shards[best].bytes { at } else { best };
+    let fullest = (1..shards.len()).fold(0, fuller);
+    let n_empty = shards.iter().filter(|shard| shard.keys == 0).count();
+    let (share, mean) = (percent(shards[fullest].bytes, run.total(Measure::Data)), percent(1, shards.len() as u64));
+    let empty = if n_empty == 0 { String::new() } else { format!(" Empty shards: {}.", grouped(n_empty as u64)) };
+    format!(
+        "The fullest of {} is number {fullest}, with {share} of the data. An even share is {mean}.{empty}",
+        counted(shards.len() as u64, "shard")
+    )
+}
+
+/// A node, with its weight where nodes differ.
+pub fn node(run: &PlacementRun, at: usize) -> String {
+    let weights = run.nodes.weights();
+    match weights.iter().all(|weight| *weight == weights[0]) {
+        true => letters(at as u16),
+        false => format!("{}, weight {}", letters(at as u16), weights[at]),
+    }
+}
+
+/// A node's row in the table of a strategy.
+pub fn node_cells(run: &PlacementRun, outcome: &StrategyOutcome, at: usize) -> Vec<String> {
+    let load = &outcome.nodes[at];
+    let cell = |measure: Measure| {
+        let share = run.shares(outcome, measure)[at];
+        format!("{} ({})", percent(measure.of(load), run.total(measure)), times(run.times_fair(share, at)))
+    };
+    let mut cells = vec![grouped(run.n_shards_of(at).into()), grouped(load.own.keys)];
+    cells.extend(Measure::ALL.map(cell));
+    cells
+}
+
+/// How many nodes each kind of request asks.
+pub fn asks(run: &PlacementRun, outcome: &StrategyOutcome) -> Vec<(String, &'static str)> {
+    let line = |asked: Asked| (run.n_asked(outcome, asked).to_string(), asked_short(run, asked));
+    Asked::ALL.map(line).into()
+}
+
+/// A request, in two or three words.
+fn asked_short(run: &PlacementRun, asked: Asked) -> &'static str {
+    match (asked, run.placed.kind) {
+        (Asked::Point, _) => "a key",
+        (Asked::Next, _) => "the next 100",
+        (Asked::Group, Some(DataKind::Posts)) => "a user’s week",
+        (Asked::Group, Some(DataKind::Sensors)) => "an hour",
+        (Asked::Group, Some(DataKind::Users)) => "1,000 ids",
+        (Asked::Group, Some(DataKind::Names)) => "two letters",
+        (Asked::Group, None) => "one prefix",
+    }
+}
+
+/// A request, as the name of a column and in sentences.
+pub fn asked(run: &PlacementRun, asked: Asked) -> &'static str {
+    match (asked, run.placed.kind) {
+        (Asked::Point, _) => "One key",
+        (Asked::Next, _) => "The next 100 keys",
+        (Asked::Group, Some(DataKind::Posts)) => "All posts of a user in a week",
+        (Asked::Group, Some(DataKind::Sensors)) => "All readings of an hour",
+        (Asked::Group, Some(DataKind::Users)) => "The ids of a thousand sign-ups in a row",
+        (Asked::Group, Some(DataKind::Names)) => "All names with the same first two letters",
+        (Asked::Group, None) => "All keys with the same prefix",
+    }
+}
+
+/// What a request touches: the nodes that it asks, and the rest.
+pub fn touched(run: &PlacementRun, outcome: &StrategyOutcome, asked: Asked) -> (String, String) {
+    let touched = run.touched(outcome, asked);
+    let shards = counted(u64::from(touched.asked.end - touched.asked.start), "shard");
+    let nodes = counted(run.n_asked(outcome, asked) as u64, "server");
+    (nodes, format!("{shards}, {} read", counted(touched.n_read(), "key")))
+}
+
+/// From where requests start, and how much they find.
+pub fn touch_sentence(run: &PlacementRun) -> String {
+    let found = run.touched(&run.outcomes[0], Asked::Group).n_returned;
+    let request = asked(run, Asked::Group).to_lowercase();
+    let middle = super::key_import::shown(run.placed.middle());
+    format!(
+        "The table compares three requests: the key {middle}, the next hundred keys from there, and {request} ({}).",
+        counted(found.into(), "key")
+    )
+}
+
+/// What a request touches under a strategy, as a line of the report.
+fn touched_line(run: &PlacementRun, outcome: &StrategyOutcome, which: Asked) -> String {
+    let touched = run.touched(outcome, which);
+    format!(
+        "{} – {}: asks {} ({}), reads {}, gives {}",
+        asked(run, which),
+        strategy(outcome.strategy),
+        counted(run.n_asked(outcome, which) as u64, "server"),
+        counted(u64::from(touched.asked.end - touched.asked.start), "shard"),
+        counted(touched.n_read(), "key"),
+        grouped(touched.n_returned.into())
+    )
+}
+
+/// The shards and nodes, with the weights where nodes differ.
+fn on_nodes(run: &PlacementRun) -> String {
+    let (n_shards, weights) = (run.placed.placer.n_shards(), run.nodes.weights());
+    let mut text = format!("{} on {}", counted(n_shards.into(), "shard"), counted(weights.len() as u64, "server"));
+    if weights.iter().any(|weight| *weight != weights[0]) {
+        text.push_str(&format!(", weights {}", show_weights(weights)));
+    }
+    text
+}
+
+/// The outcome as lines of text, fit for a document; also what evidence is held against.
+pub fn report(config: &PlacementConfig, run: &PlacementRun) -> String {
+    let n = run.placed.n_keys as u64;
+    let spread = match config.access {
+        AccessKind::Uniform => "all keys equally often".to_owned(),
+        AccessKind::Zipf => format!("Zipf’s law with exponent {}", show_zipf(&config.zipf)),
+        AccessKind::Celebrity => format!("one celebrity has {} % of them", config.percent),
+    };
+    let mut lines = vec![
+        format!("Keys: {} {}, seed {}", grouped(n), things(run, config), config.seed),
+        format!("Requests: {spread}"),
+        on_nodes(run),
+    ];
+    lines.extend(super::key_import::of(config).map(|own| own_rows(&own.read)));
+    lines.extend(run.outcomes.iter().map(|outcome| outcome_sentence(run, outcome)));
+    lines.extend(salt_line(run, config));
+    lines.extend(sizings(config).into_iter().map(|sizing| sizing_line(&sizing)));
+    for asked in Asked::ALL {
+        lines.extend(run.outcomes.iter().map(|outcome| touched_line(run, outcome, asked)));
+    }
+    lines.extend(Routed::all(config).iter().map(routing::line));
+    // Spaces that do not break are for the page; a document and a search want plain ones.
+    lines.join("\n").replace('\u{a0}', " ")
+}
+
+/// What a link says of keys that stayed where they were opened.
+pub fn own_elsewhere(name: &str) -> String {
+    format!(
+        "This link belongs to a list of keys with the fingerprint {name}. The list stayed in the browser where it was opened. Open the same list below to see the same result. Until then, the page shows generated posts."
+    )
+}
+
+/// What is salted, and what clients have to know for it.
+pub fn salt_line(run: &PlacementRun, config: &PlacementConfig) -> Option<String> {
+    let names: Vec<String> = run.placed.hot.iter().take(3).map(|hot| super::key_import::shown(&hot.name)).collect();
+    let n = run.placed.hot.len();
+    (n > 0).then(|| {
+        let more = if n > names.len() { format!(" and {} more", n - names.len()) } else { String::new() };
+        format!(
+            "Salted: {}{more}, over {} sub-keys each; a read of one asks for {}, and every client has to know {}",
+            names.join(", "),
+            config.salts,
+            config.salts,
+            counted(n as u64, "name")
+        ) + &salted_reads(run)
+    })
+}
+
+/// How many more reads the servers get by salting. Any strategy shows it that knows where a key is.
+fn salted_reads(run: &PlacementRun) -> String {
+    let work = times(run.work(run.outcome(Strategy::Hash), Measure::Reads));
+    format!(". The servers answer {work} the reads that people send. A fair share is counted from what people send")
+}
+
+/// A strategy’s merits and their price.
+pub fn merits(strategy: Strategy) -> &'static str {
+    match strategy {
+        Strategy::RangeFixed => {
+            "Neighbouring keys stay together, so a range is read from one place. But the boundaries were chosen before there was any data, so some shards may get much more than others."
+        }
+        Strategy::RangeAdapted => {
+            "Neighbouring keys stay together, and each shard has the same number of today’s keys. But new keys and requests may still go to one shard."
+        }
+        Strategy::Hash => {
+            "A hash spreads any keys evenly, if there are enough of them. But neighbouring keys are separated, so a range must ask every shard. And a popular key is still one key on one server."
+        }
+        Strategy::Random => {
+            "Random placement spreads the data as evenly as a hash. But every read must ask every server."
+        }
+        Strategy::Compound => {
+            "The first part of the key is hashed, and the rest keeps its order. So all keys with the same first part are read from one shard, in order. But a user with very many posts can fill a shard."
+        }
+    }
+}
+
+/// Where the number of a sub-key stands.
+pub fn side(side: Side) -> &'static str {
+    match side {
+        Side::Behind => "as a suffix: name#07",
+        Side::InFront => "as a prefix: 07#name",
+    }
+}
+
+/// The busiest node before and after salting.
+pub fn before_and_after(
+    run: &PlacementRun,
+    before: &StrategyOutcome,
+    after: &StrategyOutcome,
+    measure: Measure,
+) -> String {
+    let [before, after] = [before, after].map(|outcome| times(most(run, outcome, measure).1));
+    format!("{before} → {after}")
+}
+
+/// A goal of a challenge.
+pub fn goal_source(word: &str) -> String {
+    format!("Kind of keys: {word}")
+}
+
+/// A goal of a challenge.
+pub fn goal_access(word: &str) -> String {
+    format!("Requests: {word}")
+}
+
+/// A goal of a challenge.
+pub fn goal_percent(percent: &str) -> String {
+    format!("The celebrity gets at least {percent}\u{a0}% of all requests")
+}
+
+/// A goal of a challenge.
+pub fn goal_nodes(n: &str) -> String {
+    format!("At least {n} servers")
+}
+
+/// A goal of a challenge, with where it stands.
+pub fn goal_sub_keys(max: &str, n: u32) -> String {
+    format!("At most {max} sub-keys in total (now {n})")
+}
+
+/// A goal of a challenge, with where it stands under the strategy that is chosen.
+pub fn goal_most(which: Measure, limit: u32, now: u32) -> String {
+    let measure_name = measure(which).to_lowercase();
+    format!(
+        "With the chosen strategy, no server has more than {} its fair share of the {measure_name} (now {})",
+        times(limit),
+        times(now)
+    )
+}
+
+/// A goal of a challenge, with where it stands under the strategy that is chosen.
+pub fn goal_asked(run: &PlacementRun, which: Asked, limit: u32, now: u32) -> String {
+    let (request, nodes) = (asked(run, which).to_lowercase(), counted(limit.into(), "server"));
+    format!("With the chosen strategy, {request} come from at most {nodes} (now {now})")
+}
+
+/// How many rows of own keys were read, and which could not be used.
+pub fn own_rows(read: &ImportedKeys) -> String {
+    let bad: Vec<String> = read.bad.iter().take(3).map(|bad| format!("; line {}: {}", bad.line, bad.fault)).collect();
+    format!(
+        "Rows: {}, of which {} could not be used and {} had a key that came before{}",
+        grouped(read.n_rows.into()),
+        grouped(read.n_bad.into()),
+        grouped(read.n_duplicates.into()),
+        bad.concat()
+    )
+}
+
+/// Bytes with three digits or so: `4.17 GB`.
+pub fn size(bytes: u64) -> String {
+    let (unit, name) = match bytes {
+        1_000_000_000_000.. => (1_000_000_000_000, "TB"),
+        1_000_000_000.. => (1_000_000_000, "GB"),
+        1_000_000.. => (1_000_000, "MB"),
+        _ => (1_000, "kB"),
+    };
+    let hundredths = u128::from(bytes) * 100 / unit;
+    match hundredths {
+        10_000.. => format!("{}\u{a0}{name}", grouped((hundredths / 100) as u64)),
+        _ => format!("{}.{:02}\u{a0}{name}", hundredths / 100, hundredths % 100),
+    }
+}
+
+/// A time without what does not matter in it.
+fn span(time: Tick) -> String {
+    let second = Tick::SECOND.0;
+    let rounded = if time.0 >= 10 * second { time.0.div_ceil(second) * second } else { time.0 };
+    Tick(rounded).to_string()
+}
+
+/// A way to choose the number of shards, with how much data there is.
+pub fn sizing_name(sizing: &Sizing) -> String {
+    let when = if sizing.is_grown { "× 100" } else { "now" };
+    match sizing.is_fixed {
+        true => format!("{}, fixed; {when}", sizing.sized.n_shards),
+        false => format!("split at 10 GB; {when}"),
+    }
+}
+
+/// What a number of shards comes to, cell by cell.
+pub fn sizing_cells(sizing: &Sizing) -> Vec<String> {
+    let sized = &sizing.sized;
+    vec![
+        grouped(sized.n_shards),
+        size(sized.shard_bytes),
+        span(sized.move_time),
+        span(sized.recovery_time),
+        size(sized.node_memory),
+    ]
+}
+
+fn sizing_line(sizing: &Sizing) -> String {
+    let cells = sizing_cells(sizing);
+    format!(
+        "Shards, {}: {} of {}, one moves in {}, a lost server is replaced in {}, {} of memory on a server",
+        sizing_name(sizing),
+        cells[0],
+        cells[1],
+        cells[2],
+        cells[3],
+        cells[4]
+    )
+}
+
+/// The panel on request routing.
+pub mod routing {
+    use faultline_model::placement::routing::{MOVES_FROM_S, OnWrongNode, Route};
+
+    use super::super::routing::Routed;
+    use crate::ui::format::{fixed, grouped};
+
+    pub const TITLE: &str = "Who knows where a shard is?";
+    pub const INTRO: &str = "Requests need a table that says which server owns each shard. This table can be on every server, on two routers in front of them, or on every client. In this run of five minutes, shards move for two minutes. The tables are updated only every few seconds, so some requests reach a former owner. It knows the new owner. The servers, shards and seed are the ones above, and there are a hundred requests a second.";
+    pub const MOVES: &str = "Shards that move per minute";
+    pub const REFRESH: &str = "Seconds between table updates (0: at each move)";
+    pub const CLIENTS: &str = "Clients";
+    pub const WRONG: &str = "What a former owner does";
+    pub const TIME: &str = "Time, min";
+    pub const WRONG_SHARE: &str = "Requests that reach a former owner first, %";
+    pub const HEAD: [&str; 8] = [
+        "Who has the table",
+        "Hops at rest",
+        "By formula",
+        "Hops while shards move",
+        "Wrong server first",
+        "By formula",
+        "Failed requests",
+        "Tables, and their updates",
+    ];
+    pub const HINT: &str = "A hop is a message from one machine to another on the way to the owner. If clients ask any server, that server must forward all requests but 1/N, which makes 2 − 1/N hops. Suppose that each shard moves at the rate μ, and a table is updated every T. Then (1 − 1/N)(1 − (1 − e^(−x))/x) of its entries are wrong, with x = μTN/(N − 1), if nobody corrects it earlier. Which shards move is random, so the counted share differs a little. Servers know about the moves in which they take part.";
+
+    pub fn on_wrong(wrong: OnWrongNode) -> &'static str {
+        match wrong {
+            OnWrongNode::Forward => "forwards the request",
+            OnWrongNode::Redirect => "redirects to the new owner",
+            OnWrongNode::Error => "answers with an error",
+        }
+    }
+
+    pub fn route(route: Route) -> &'static str {
+        match route {
+            Route::AnyNode => "Any server",
+            Route::Tier => "A routing tier",
+            Route::Client => "The client",
+        }
+    }
+
+    fn hops(milli: u32) -> String {
+        fixed(f64::from(milli) / 1_000.0, 2)
+    }
+
+    fn percent(milli_percent: u32) -> String {
+        format!("{}\u{a0}%", fixed(f64::from(milli_percent) / 1_000.0, 1))
+    }
+
+    fn stale(routed: &Routed) -> Option<String> {
+        routed.stale().map(|share| format!("{}\u{a0}%", fixed(share * 100.0, 1)))
+    }
+
+    /// A row of [`HEAD`].
+    pub fn cells(routed: &Routed) -> Vec<String> {
+        let (calm, moving) = (routed.calm(), routed.moving());
+        vec![
+            hops(calm.hops_milli()),
+            fixed(routed.calm_hops(), 2),
+            hops(moving.hops_milli()),
+            percent(moving.wrong_milli_percent()),
+            stale(routed).unwrap_or_else(|| "–".to_owned()),
+            grouped(routed.outcome.total.n_failed.into()),
+            format!("{}, {}", routed.settings.n_tables(), grouped(routed.outcome.n_table_reads.into())),
+        ]
+    }
+
+    /// All three, in a sentence.
+    pub fn description(all: &[Routed; 3]) -> String {
+        let [any, tier, client] = all;
+        format!(
+            "{} shards move. Meanwhile, some requests reach a former owner first: {} if the clients have the table, {} with a routing tier, and {} if clients ask any server.",
+            grouped(client.outcome.n_moves.into()),
+            percent(client.moving().wrong_milli_percent()),
+            percent(tier.moving().wrong_milli_percent()),
+            percent(any.moving().wrong_milli_percent())
+        )
+    }
+
+    /// A line of the report.
+    pub fn line(routed: &Routed) -> String {
+        let (calm, moving) = (routed.calm(), routed.moving());
+        let closed = stale(routed).map(|stale| format!(" (formula {stale})")).unwrap_or_default();
+        let total = routed.outcome.total;
+        format!(
+            "Routing, {}: {} hops at rest in the first {MOVES_FROM_S} s (formula {}), {} while shards move; {} wrong \
+             at first then{closed}; {} of {} requests failed; {} tables, read or told {} times",
+            route(routed.route).to_lowercase(),
+            hops(calm.hops_milli()),
+            fixed(routed.calm_hops(), 2),
+            hops(moving.hops_milli()),
+            percent(moving.wrong_milli_percent()),
+            grouped(total.n_failed.into()),
+            grouped(total.n_requests.into()),
+            routed.settings.n_tables(),
+            grouped(routed.outcome.n_table_reads.into())
+        )
+    }
+}

@@ -1,0 +1,97 @@
+//! The numbers beside the run: what survives, how fresh a read is, what waiting costs.
+
+use faultline_model::maths::wars::{Evaluated, Quantile, published};
+use yew::prelude::*;
+
+use super::run::{AGES, Exact, looked_at};
+use super::settings::QuorumConfig;
+use super::strings;
+use crate::lab_kit::controls::field;
+use crate::lab_kit::session::Session;
+use crate::ui::table::{Row, head, row, table};
+use crate::ui::widgets::{hint, nothing, panel, paragraph};
+
+/// What reads and writes survive, in closed form and sampled.
+pub fn availability(session: &Session<QuorumConfig>, exact: &Exact) -> Html {
+    let config = &session.config;
+    let sampled = looked_at(config);
+    let line = |name, crashes, chance, sampled| {
+        row(name, vec![strings::crashes(crashes), strings::percent(chance), strings::sampled_share(sampled)])
+    };
+    let columns = head(&[strings::OPERATIONS, strings::CRASHES, strings::EXACT, strings::LOOKED_AT]);
+    let rows = vec![
+        line(strings::READS, exact.crashes.0, exact.availability.0, sampled.0),
+        line(strings::WRITES, exact.crashes.1, exact.availability.1, sampled.1),
+    ];
+    panel(
+        "availability-of",
+        strings::AVAILABILITY,
+        vec![table(strings::AVAILABILITY, &columns, rows), field(session, "node")],
+    )
+}
+
+/// How fresh a read is: the curve, a time of one's own, and the closed form for the last k versions.
+pub fn staleness(session: &Session<QuorumConfig>, exact: &Exact, sampled: Option<&Evaluated>, is_narrow: bool) -> Html {
+    let config = &session.config;
+    let chances = match sampled {
+        Some(sampled) => freshness(config, sampled, is_narrow),
+        None => paragraph(strings::SAMPLING),
+    };
+    let versions =
+        AGES.iter().zip(&exact.within).map(|(k, chance)| row(k.to_string(), vec![strings::percent(*chance)]));
+    panel(
+        "staleness",
+        strings::STALENESS,
+        vec![
+            chances,
+            field(session, "t"),
+            hint(strings::WARS_HINT),
+            table(strings::VERSIONS, &head(&["k", strings::VERSIONS]), versions.collect()),
+            hint(strings::VERSIONS_HINT),
+        ],
+    )
+}
+
+fn freshness(config: &QuorumConfig, sampled: &Evaluated, is_narrow: bool) -> Html {
+    let known = published(config.latency, config.n, config.r, config.w);
+    let lines: Vec<Row> =
+        strings::freshness(config, sampled).into_iter().map(|(name, value)| row(name, vec![value])).collect();
+    let published = match &known {
+        Some(known) => html! {
+            <div>
+                { table(strings::PUBLISHED, &[], vec![row(strings::PUBLISHED, vec![strings::published_sentence(known)])]) }
+                { hint(strings::published_hint(config.latency)) }
+            </div>
+        },
+        None => nothing(),
+    };
+    html! {
+        <div>
+            { super::staleness_curve::curve(config, sampled, known.as_ref(), is_narrow) }
+            { table(strings::SAMPLED, &[], lines) }
+            { published }
+            { hint(strings::latency_remark(config.latency)) }
+        </div>
+    }
+}
+
+/// How long reads and writes take, from the same trials.
+pub fn latencies(sampled: Option<&Evaluated>) -> Html {
+    let Some(sampled) = sampled else {
+        return panel("latencies", strings::LATENCIES, vec![paragraph(strings::SAMPLING)]);
+    };
+    let line = |name, of: &dyn Fn(u16) -> Quantile| {
+        row(name, strings::QUANTILES.map(|(per_mille, _)| strings::ms(of(per_mille).value_ms)).to_vec())
+    };
+    let columns: Vec<&'static str> =
+        std::iter::once(strings::OPERATIONS).chain(strings::QUANTILES.map(|(_, name)| name)).collect();
+    let rows = vec![
+        line(strings::READS, &|per_mille| sampled.read_ms(per_mille)),
+        line(strings::WRITES, &|per_mille| sampled.write_ms(per_mille)),
+    ];
+    panel(
+        "latencies",
+        strings::LATENCIES,
+        vec![table(strings::LATENCIES, &head(&columns), rows), hint(strings::LATENCIES_HINT)],
+    )
+}

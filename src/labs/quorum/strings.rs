@@ -1,0 +1,306 @@
+//! The lab's labels and sentences.
+
+use faultline_model::maths::chance::Chance;
+use faultline_model::maths::interval::Share;
+use faultline_model::maths::latency::Latency;
+use faultline_model::maths::wars::{Evaluated, Published, Quantile, published};
+use faultline_model::protocols::leaderless::{Conflicts, Repair};
+
+use super::run::{AGES, Exact, consistent_anywhere};
+use super::settings::QuorumConfig;
+use crate::lab_kit::sim::{Experiment, strings};
+use crate::ui::format::{fixed, grouped, rounded};
+
+pub const STAGE: &str = "The cluster";
+pub const WRITE: &str = "Write x";
+pub const READ: &str = "Read x";
+
+/// What a replica is that holds no key of its own.
+pub const SPARE: &str = "spare";
+
+pub const SIZES: &str = "Quorums";
+pub const N_LABEL: &str = "Copies of the data (N)";
+pub const R_LABEL: &str = "Replies a read needs (R)";
+pub const W_LABEL: &str = "Confirmations a write needs (W)";
+pub const HOW: &str = "Replication";
+pub const REPAIR_LABEL: &str = "Read repair";
+pub const CONFLICTS_LABEL: &str = "Conflicting values";
+pub const HINTS_LABEL: &str = "Hinted handoff";
+pub const SPARES_LABEL: &str = "Spare servers, for a sloppy quorum";
+pub const SYNC_LABEL: &str = "Anti-entropy every";
+pub const SYNC_HINT: &str = "a time such as 50ms, or off";
+pub const TIMEOUT_LABEL: &str = "Time-out";
+pub const NETWORK: &str = "The network";
+pub const LATENCY_LABEL: &str = "Message latency";
+pub const OWN_LATENCY_LABEL: &str = "Latency as text";
+pub const LATENCY_HINT: &str = "5ms, 2ms..8ms (uniform), exp 5ms (exponential), lnkd-ssd, lnkd-disk, ymmr or wan";
+pub const LOSS_LABEL: &str = "Lost messages, in percent";
+pub const DUPLICATION_LABEL: &str = "Duplicated messages, in percent";
+pub const FIFO_LABEL: &str = "Messages can overtake each other";
+
+pub const AVAILABILITY: &str = "Crashes and availability";
+pub const NODE_LABEL: &str = "Availability of one server, in percent";
+pub const CRASHES: &str = "Survives";
+pub const EXACT: &str = "Available";
+pub const LOOKED_AT: &str = "Sampled";
+pub const OPERATIONS: &str = "Operations";
+pub const READS: &str = "Reads";
+pub const WRITES: &str = "Writes";
+
+pub const OVERLAP: &str = "How the quorums overlap";
+pub const STALENESS: &str = "Chance of a stale read";
+pub const AFTER_LABEL: &str = "Time from the write’s confirmation to the read";
+pub const CURVE: &str = "Current reads, by the time since the write";
+pub const CURVE_X: &str = "Time since the write was confirmed, ms";
+pub const CURVE_Y: &str = "Current reads, %";
+pub const PUBLISHED_SHORT: &str = "published";
+pub const PUBLISHED: &str = "Published (Bailis et al. 2012)";
+pub const SAMPLED: &str = "Sampled here";
+pub const VERSIONS: &str = "Within the last k versions";
+pub const VERSIONS_HINT: &str = "The formula for random quorums that do not change is 1 − (C(N−W, R) / C(N, R))^k. The curve above also counts that writes keep spreading.";
+pub const WARS_HINT: &str = "This is one write and one read in the WARS model (Bailis et al., VLDB 2012). Both go to all N servers, with the latencies chosen below. The model has no failures, no repair and no spare servers, so the cluster above can do better or worse.";
+
+pub const LATENCIES: &str = "What waiting costs";
+pub const LATENCIES_HINT: &str = "A read waits for the R-th fastest of N answers, and a write for the W-th fastest. More answers mean fresher reads and longer waits. These are the same trials as above.";
+pub const QUANTILES: [(u16, &str); 3] = [(500, "Half"), (990, "99 %"), (999, "99.9 %")];
+
+pub const SAMPLING: &str = "Simulating requests …";
+
+/// The fits of real systems, and what else a message's time can be chosen from.
+pub const LATENCY_CHOICES: [(&str, &str); 7] = [
+    ("2ms", "always 2 ms"),
+    ("2ms..8ms", "2 to 8 ms, uniform"),
+    ("exp 5ms", "5 ms on average, exponential"),
+    ("lnkd-ssd", "LinkedIn, solid-state disks"),
+    ("lnkd-disk", "LinkedIn, hard disks"),
+    ("ymmr", "Yammer"),
+    ("wan", "Between data centres"),
+];
+pub const OTHER_LATENCY: &str = "as entered below";
+
+/// What a way of read repair does.
+pub fn repair_name(repair: Repair) -> &'static str {
+    match repair {
+        Repair::Off => "off",
+        Repair::Async => "after the answer",
+        Repair::WriteBack => "before the answer (write-back)",
+    }
+}
+
+/// What becomes of values that do not replace each other.
+pub fn conflicts_name(conflicts: Conflicts) -> &'static str {
+    match conflicts {
+        Conflicts::LastWriteWins => "last write wins",
+        Conflicts::Siblings => "keep both, as siblings",
+        Conflicts::Merge => "merge them when they are read",
+    }
+}
+
+/// What a switch says.
+pub fn switch_name(is_on: bool) -> &'static str {
+    if is_on { "on" } else { "off" }
+}
+
+/// The sizes, as people write them.
+pub fn sizes(config: &QuorumConfig) -> String {
+    let QuorumConfig { n, r, w, .. } = config;
+    format!("N={n}, R={r}, W={w}")
+}
+
+/// What R and W promise about each other.
+pub fn overlap(config: &QuorumConfig, exact: &Exact) -> String {
+    let QuorumConfig { n, r, w, .. } = config;
+    match exact.overlap {
+        0 => format!(
+            "any {r} of {n} servers for a read and any {w} for a write may share none. So a read can miss the last write. Not every run shows it"
+        ),
+        overlap => format!("any {r} of {n} servers for a read and any {w} for a write share at least {overlap}"),
+    }
+}
+
+/// The same as a sentence beneath the picture.
+pub fn overlap_label(config: &QuorumConfig, exact: &Exact) -> String {
+    let QuorumConfig { n, r, w, .. } = config;
+    let sum = r + w;
+    match exact.overlap {
+        0 => format!(
+            "R + W = {sum} is not more than N = {n}. So a read can miss the last write. Not every run shows it."
+        ),
+        _ => format!("R + W = {sum} is more than N = {n}. So every read reaches a server with the last write."),
+    }
+}
+
+/// An availability or another chance, with its sign.
+pub fn percent(chance: Chance) -> String {
+    format!("{}\u{a0}%", chance.percent())
+}
+
+/// A share as people say it: to a hundredth of a percent.
+pub fn share(chance: Chance) -> String {
+    format!("{}\u{a0}%", fixed(chance.up * 100.0, 2))
+}
+
+/// A sampled share with its interval and its size.
+pub fn sampled_share(sampled: Share) -> String {
+    let (low, high) = sampled.interval95();
+    let n = grouped(sampled.trials.into());
+    if sampled.hits == sampled.trials {
+        return format!("100\u{a0}% (at least {}, {n} trials)", percent(low));
+    }
+    let ends = format!("{} to {}", fixed(low.up * 100.0, 2), share(high));
+    format!("{} ({ends}, {n} trials)", share(sampled.value()))
+}
+
+/// Milliseconds, with as many places as matter.
+pub fn ms(ms: f64) -> String {
+    format!("{}\u{a0}ms", fixed(ms, places(ms)))
+}
+
+fn places(ms: f64) -> u32 {
+    if ms < 10.0 { 2 } else { u32::from(ms < 1000.0) }
+}
+
+/// The milliseconds that [`ms`] says: what is marked is what is read.
+pub fn said_ms(ms: f64) -> f64 {
+    rounded(ms, places(ms))
+}
+
+/// The percentage that [`share`] says.
+pub fn said_share(chance: Chance) -> f64 {
+    rounded(chance.up * 100.0, 2)
+}
+
+/// How many crashes.
+pub fn crashes(n: u8) -> String {
+    match n {
+        0 => "no crash".to_owned(),
+        1 => "1 crash".to_owned(),
+        n => format!("{n} crashes"),
+    }
+}
+
+fn within(exact: &Exact) -> String {
+    let one = |(k, chance): (&u8, &Chance)| format!("k={k} {}", percent(*chance));
+    AGES.iter().zip(&exact.within).map(one).collect::<Vec<_>>().join(", ")
+}
+
+/// When 99.9 % of reads are current, with its interval.
+pub fn visible(quantile: Quantile) -> String {
+    match quantile.value_ms > 0.0 {
+        true => format!("after {} ({} to {})", ms(quantile.value_ms), ms(quantile.low_ms), ms(quantile.high_ms)),
+        false => "at once".to_owned(),
+    }
+}
+
+/// The published values as a sentence.
+pub fn published_sentence(published: &Published) -> String {
+    let Published { consistent_at_0_percent, t_999_ms } = published;
+    format!("{consistent_at_0_percent}\u{a0}% at once, 99.9\u{a0}% after {t_999_ms}\u{a0}ms")
+}
+
+/// Why what is sampled differs from what is published; `computed` is what far more trials give.
+pub fn published_hint(latency: Latency) -> String {
+    let computed = match latency {
+        Latency::LnkdSsd => "1.963\u{a0}ms (1.945 to 1.985)",
+        _ => "52.3\u{a0}ms (51.3 to 53.3)",
+    };
+    format!(
+        "With many more trials, 99.9\u{a0}% of the reads are current after {computed}. So the published time is too short. The authors probably tried longer and longer times, each with new samples, and stopped at the first share above 99.9\u{a0}%. That stops too early. Here, the time is a quantile of one set of trials."
+    )
+}
+
+pub const WAN_HINT: &str = "Each server is in its own data centre, 75 ms from the others in each direction. The first lines are for a reader in the writer’s data centre, who asks the same server A. The last line is for a reader in a random data centre. The paper does the same, and gives 33 % for N = 3 and R = W = 1. In the run above, Ben and Cleo are in other data centres.";
+pub const WAN_ANYWHERE: &str = "Current right after the write, in a random data centre";
+pub const YMMR_HINT: &str = "The paper says α = 3.35 for Yammer’s writes. The authors’ simulator uses 3.5, which gives the paper’s results, and so does this lab.";
+
+/// What a fit needs to have said of it.
+pub fn latency_remark(latency: Latency) -> &'static str {
+    match latency {
+        Latency::Ymmr => YMMR_HINT,
+        Latency::Wan => WAN_HINT,
+        _ => "",
+    }
+}
+
+/// How fresh reads are: what is told, and what it is.
+pub fn freshness(config: &QuorumConfig, sampled: &Evaluated) -> Vec<(String, String)> {
+    let after_ms = config.after.0 as f64 / 1000.0;
+    let anywhere = consistent_anywhere(config, sampled);
+    let anywhere = anywhere.map(|share| (WAN_ANYWHERE.to_owned(), format!("{}\u{a0}%", fixed(100.0 * share, 2))));
+    let lines = [
+        ("Current right after the write".to_owned(), sampled_share(sampled.consistent_at(0.0))),
+        (format!("Current {} after the write", ms(after_ms)), sampled_share(sampled.consistent_at(after_ms))),
+        ("Current for 99.9\u{a0}% of reads".to_owned(), visible(sampled.t_visible(999))),
+    ];
+    lines.into_iter().chain(anywhere).collect()
+}
+
+/// What the sampled operations say, as lines.
+pub fn sampled_lines(config: &QuorumConfig, sampled: &Evaluated) -> Vec<String> {
+    let quantiles = |of: &dyn Fn(u16) -> Quantile| {
+        QUANTILES.map(|(per_mille, name)| format!("{name} {}", ms(of(per_mille).value_ms))).join(", ")
+    };
+    let mut lines =
+        freshness(config, sampled).into_iter().map(|(name, value)| format!("{name}: {value}")).collect::<Vec<_>>();
+    lines.push(format!("Write latency: {}", quantiles(&|per_mille| sampled.write_ms(per_mille))));
+    lines.push(format!("Read latency: {}", quantiles(&|per_mille| sampled.read_ms(per_mille))));
+    let known = published(config.latency, config.n, config.r, config.w);
+    lines.extend(known.map(|known| format!("Published: {}", published_sentence(&known))));
+    lines
+}
+
+/// The outcome as lines of text; what evidence is held against.
+pub fn report(config: &QuorumConfig, exact: &Exact, experiment: &Experiment, sampled: Option<&Evaluated>) -> String {
+    let mut lines = vec![
+        format!("Replicas: {}", sizes(config)),
+        format!("Overlap: {}", overlap(config, exact)),
+        format!("Crashes survived: reads {}, writes {}", exact.crashes.0, exact.crashes.1),
+        format!("Read availability: {}", percent(exact.availability.0)),
+        format!("Write availability: {}", percent(exact.availability.1)),
+        format!("Within the last k versions: {}", within(exact)),
+    ];
+    lines.extend(strings::outcome(experiment));
+    lines.extend(sampled.map(|sampled| sampled_lines(config, sampled)).unwrap_or_default());
+    lines.extend(strings::log(experiment));
+    // Authors write plain spaces.
+    lines.join("\n").replace('\u{a0}', " ")
+}
+
+// What the conditions of challenges ask.
+
+pub const GOAL_NO_STALE: &str = "No read in this run is stale";
+pub const GOAL_NO_LOST: &str = "No confirmed write in this run is lost";
+pub const GOAL_LINEARIZABLE: &str = "This run is linearizable";
+
+pub fn goal_n(max: &str) -> String {
+    format!("At most {max} servers")
+}
+
+pub fn goal_reads_survive(n: &str) -> String {
+    format!("Reads survive {}", n.parse().map(crashes).unwrap_or_default())
+}
+
+pub fn goal_writes_survive(n: &str) -> String {
+    format!("Writes survive {}", n.parse().map(crashes).unwrap_or_default())
+}
+
+pub fn goal_read_ms(max: &str, now: Option<f64>) -> String {
+    format!("99\u{a0}% of reads take at most {max}\u{a0}ms{}", so_far(now.map(ms)))
+}
+
+pub fn goal_write_ms(max: &str, now: Option<f64>) -> String {
+    format!("99\u{a0}% of writes take at most {max}\u{a0}ms{}", so_far(now.map(ms)))
+}
+
+pub fn goal_current(min: &str, now: Option<Chance>) -> String {
+    format!("At least {min}\u{a0}% of reads right after a write are current{}", so_far(now.map(share)))
+}
+
+pub fn goal_latency(latency: &str) -> String {
+    let named = LATENCY_CHOICES.iter().find(|(text, _)| *text == latency);
+    format!("Message latency: {}", named.map_or(latency, |(_, name)| name))
+}
+
+fn so_far(now: Option<String>) -> String {
+    now.map(|now| format!(" (now {now})")).unwrap_or_default()
+}

@@ -1,0 +1,198 @@
+//! The lab's labels and sentences.
+
+use faultline_model::ids::Endpoint;
+use faultline_model::maths::election::{first_is_alone, kth_answer};
+use faultline_model::maths::interval::Share;
+use faultline_model::maths::latency::{Latency, Leg};
+use faultline_model::tick::Tick;
+
+use super::run::Elections;
+use super::settings::RaftConfig;
+use super::snapshot::{Moment, Person, Server};
+use crate::lab_kit::sim::{Experiment, strings};
+use crate::platform::jobs::Words;
+use crate::ui::format::fixed;
+use crate::viz::strings::called;
+
+pub const STAGE: &str = "The servers and their logs";
+pub const RULES: &str = "The rules";
+pub const NEWEST: &str = "Only the newest log may lead";
+pub const FIRST: &str = "First copy, then say “saved”";
+pub const LOG: &str = "A crash doesn’t erase the log";
+pub const VOTE: &str = "A crash doesn’t erase the vote";
+pub const MATCH: &str = "Check the entry before";
+pub const MAJORITY: &str = "It takes a majority";
+pub const OWN: &str = "Count copies only of the leader’s own term";
+
+pub const ELECTIONS: &str = "Elections";
+pub const PRE_VOTE: &str = "First ask if you could win (pre-vote)";
+pub const BYSTANDER: &str = "Never stands for election";
+pub const HEARTBEAT: &str = "The leader sends a heartbeat every";
+pub const WAIT: &str = "A follower waits for a leader at least";
+pub const SPREAD: &str = "It waits longer by chance, at most";
+
+pub const NETWORK: &str = "Servers and network";
+pub const SERVERS: &str = "Servers";
+pub const LATENCY: &str = "A message takes";
+pub const LATENCY_HINT: &str = "10ms, 5ms..40ms (even), exp 10ms (exponential)";
+pub const LOSS: &str = "Messages lost, in percent";
+
+pub const WRITE: &str = "Write x";
+pub const READ: &str = "Read x";
+pub const STAND: &str = "Start an election here";
+
+pub const TRIALS: &str = "A thousand runs";
+pub const TRYING: &str = "Trying it in 1,000 runs …";
+pub const EACH_RUN: &str = "In each run, every server keeps failing: it works for about 0.3 s, then it is down or cut off for about 0.6 s. With fewer failures, fewer runs lose something.";
+pub const OPEN_LOST: &str = "Watch one that lost";
+pub const WORK: Words =
+    Words { doing: "Running …", stopped: "Stopped: not all runs are done.", stop: "Stop", go_on: "Go on" };
+
+// What servers say.
+pub const WONDERS: &str = "Could I win?";
+pub const STANDS: &str = "Vote for me?";
+pub const OLD_TERM: &str = "No. Too late.";
+pub const HAS_VOTED: &str = "No. I have voted.";
+pub const HAS_MORE: &str = "No. I have more.";
+pub const HEARS_LEADER: &str = "No. We have a leader.";
+pub const LEADS: &str = "leads";
+
+// What people say.
+pub const WRITES: &str = "Write";
+pub const SAVED: &str = "Saved";
+pub const READS: &str = "Read";
+pub const GOT: &str = "Got";
+pub const NO_ANSWER: &str = "No answer:";
+pub const IS_GONE: &str = "it is gone";
+
+pub fn votes(candidate: u8) -> String {
+    format!("Yes, {}.", letter(candidate))
+}
+
+pub fn letter(server: u8) -> String {
+    called(Endpoint::Replica(server))
+}
+
+pub fn name(client: u8) -> String {
+    called(Endpoint::Client(client))
+}
+
+pub fn term(term: u16) -> String {
+    format!("term {term}")
+}
+
+/// Which of the other servers one is cut off from, in a few letters.
+pub fn cut_from(others: &[u8], n_others: usize) -> String {
+    match others {
+        _ if others.len() == n_others => "cut off".to_owned(),
+        [one] => format!("cut: {}", letter(*one)),
+        [one, other] => format!("cut: {}, {}", letter(*one), letter(*other)),
+        several => format!("cut: {} of {n_others}", several.len()),
+    }
+}
+
+pub fn bystander(server: Option<u8>) -> &'static str {
+    match server {
+        None => "nobody: all may stand",
+        Some(0) => "server A",
+        Some(1) => "server B",
+        Some(_) => "server C",
+    }
+}
+
+/// A server in a sentence: `A leads in term 1 and holds 1, 2, 3`.
+pub fn server(at: usize, server: &Server) -> String {
+    let name = letter(at as u8);
+    let is = match (server.is_up, server.leads) {
+        (false, _) => "is down".to_owned(),
+        (true, true) => format!("leads in term {}", server.term),
+        (true, false) => format!("is in term {}", server.term),
+    };
+    let held: Vec<&str> = server.log.iter().map(|card| card.text.as_str()).collect();
+    let held = if held.is_empty() { "nothing".to_owned() } else { held.join(", ") };
+    let cut: Vec<String> = server.cut_from.iter().map(|other| letter(*other)).collect();
+    let cut = if cut.is_empty() { String::new() } else { format!(", is cut off from {}", cut.join(", ")) };
+    let says = server.says.as_ref().map(|says| format!(", and says “{says}”")).unwrap_or_default();
+    format!("{name} {is}{cut}, holds {held}{says}")
+}
+
+/// Somebody in a sentence: `Ana: Saved 3, it is gone`.
+pub fn person(person: &Person) -> String {
+    let gone = if person.is_gone { format!(", {IS_GONE}") } else { String::new() };
+    match &person.says {
+        Some((verb, value)) => format!("{}: {verb} {value}{gone}", name(person.client)),
+        None => name(person.client),
+    }
+}
+
+/// The whole picture, for who does not see it.
+pub fn picture(moment: &Moment) -> String {
+    let servers = moment.servers.iter().enumerate().map(|(at, one)| server(at, one));
+    let people = moment.people.iter().filter(|person| person.says.is_some()).map(person);
+    servers.chain(people).collect::<Vec<_>>().join(". ") + "."
+}
+
+/// What came of the thousand runs, with the interval: `Confirmed writes were lost in 64 % of 1,000 runs (61 to 67 %)`.
+pub fn lost_runs(share: Share) -> String {
+    if share.hits == 0 {
+        return "Nothing confirmed was lost in 1,000 runs".to_owned();
+    }
+    let (low, high) = share.interval95();
+    let [value, low, high] = [share.value(), low, high].map(|chance| percent(chance.up));
+    format!("Confirmed writes were lost in {value} % of 1,000 runs ({low} to {high} %)")
+}
+
+/// A share in percent: with a decimal where a whole number says little.
+fn percent(share: f64) -> String {
+    let is_near_an_end = !(0.1..0.99).contains(&share);
+    fixed(share * 100.0, is_near_an_end.into())
+}
+
+/// How long a commit waits for followers, if answers take exponential times; the rest is as closed forms say.
+pub fn commit_takes(config: &RaftConfig) -> String {
+    let n = config.servers;
+    let round = 2.0 * config.latency.mean_ms(Leg::Write, false);
+    let [majority, all] = [n / 2, n - 1].map(|k| fixed(kth_answer(round, k, n - 1), 1));
+    format!(
+        "A write waits for the {} fastest of {} followers. If round trips took exponential times with the same mean, \
+         that would be {majority} ms, and {all} ms for all of them.",
+        n / 2,
+        n - 1
+    )
+}
+
+/// How likely the first election succeeds at once.
+pub fn first_try(config: &RaftConfig) -> String {
+    let question = match config.latency {
+        Latency::Constant(way) => way,
+        Latency::Uniform { min, max } => Tick((min.0 + max.0) / 2),
+        _ => return String::new(),
+    };
+    let chance = first_is_alone(question.0 as f64, config.spread.0 as f64, config.servers - 1);
+    format!(
+        "If the leader crashes, the first follower to stand is alone in about {} % of cases.",
+        fixed(chance * 100.0, 0)
+    )
+}
+
+/// The outcome as lines of text; what evidence is held against.
+pub fn report(config: &RaftConfig, experiment: &Experiment) -> String {
+    let Elections { n_won, without_leader, .. } = Elections::of(config, experiment);
+    let mut lines = vec![format!("Servers: {}", config.servers)];
+    lines.extend(strings::outcome(experiment));
+    lines.push(format!("Elections won: {n_won}"));
+    lines.push(format!("Without a working leader: {}", strings::span(without_leader)));
+    lines.extend(strings::log(experiment));
+    lines.join("\n")
+}
+
+// What the conditions of challenges ask.
+
+pub const GOAL_LOST: &str = "Confirmed writes lost";
+pub const GOAL_ELECTIONS: &str = "Elections won";
+pub const GOAL_WITHOUT: &str = "Without a leader that reaches a majority, in ms";
+pub const GOAL_WRITES: &str = "Writes confirmed";
+/// That all rules hold but one.
+pub fn goal_missing(label: &str) -> String {
+    format!("Only this rule is taken away: {label}")
+}

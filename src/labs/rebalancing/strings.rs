@@ -1,0 +1,729 @@
+//! The lab's labels and sentences.
+
+use faultline_model::maths::placement::Closed;
+use faultline_model::placement::hash;
+use faultline_model::placement::rebalance::{Change, Cost, Load, MigrationSource, Stage, State, write_changes};
+use faultline_model::placement::ring::letters;
+use faultline_model::tick::Tick;
+
+use super::overload::Both;
+use super::run::{self, CLIENTS, RebalancingRun, Side};
+use super::settings::{Kind, RebalancingConfig};
+use super::view_model::Drawn;
+use crate::ui::format::{fixed, grouped};
+use crate::viz::shard_grid::MapCaption;
+
+pub const STAGE: &str = "What moves";
+pub const SETTINGS: &str = "Settings";
+pub const SCHEME: &str = "Scheme to show";
+pub const NODES: &str = "Servers at the start";
+pub const VNODES: &str = "Virtual nodes per server";
+pub const PER_NODE: &str = "Shards per server";
+pub const SHARDS: &str = "Shards in total";
+pub const SPLIT: &str = "Split a shard above this size, in GB";
+pub const SPLIT_HINT: &str =
+    "HBase splits at 10 GB. Two neighbouring shards are merged if they hold at most half of this together.";
+pub const KEYS: &str = "Keys";
+pub const KEYS_TEXT: &str = "Exact number of keys";
+pub const GB: &str = "Total data, in GB";
+pub const MBS: &str = "Bandwidth of a server, in MB/s";
+pub const MBS_HINT: &str =
+    "A server can send and receive this much at the same time. The busiest link decides how long a change takes.";
+pub const WEIGHTS: &str = "Stronger servers";
+pub const WEIGHTS_HINT: &str = "Here, server A is n0, B is n1, and so on. With n0=2 n3=4, A holds twice as much as the others, and D four times as much. Weights go from 1 to 8.";
+pub const SEED: &str = "Seed";
+pub const MORE: &str = "Data, bandwidth, weights, seed";
+
+pub const DEEDS: &str = "Change the cluster";
+pub const ADD: &str = "Add a server";
+pub const NODE: &str = "Server";
+pub const REMOVE: &str = "Remove it";
+pub const FAIL: &str = "Make it fail";
+pub const GROW: &str = "Double the data";
+pub const RESET: &str = "Start over";
+pub const CHANGES: &str = "The changes as text";
+pub const CHANGES_HINT: &str = "Here, server A is n0, B is n1, and so on. You can write: add; add 3; add weight 2; remove n2; fail n0; grow 1.5; shrink 2";
+pub const KEY: &str = "Find a key";
+pub const CHANGES_LIST: &str = "Change to show";
+
+pub const COMPARED: &str = "The same change under every scheme";
+pub const MOVED: &str = "Keys that move";
+pub const FULLEST: &str = "Fullest server";
+pub const TIME: &str = "Time";
+pub const BAR_HINT: &str = "The mark on each bar is the ideal: what must move to give every server its fair share. The fullest server is compared with that share.";
+
+pub const DOING: &str = "Placing the keys …";
+pub const STOPPED: &str = "Stopped. You still see the results of the old settings.";
+pub const STOP: &str = "Stop";
+pub const GO_ON: &str = "Continue";
+
+pub const FIGURES: &str = "Measured and by formula";
+pub const FIGURES_HEAD: [&str; 7] = [
+    "Scheme",
+    "Keys that move",
+    "By formula",
+    "Between servers that stay",
+    "Coefficient of variation",
+    "By formula",
+    "A look-up needs",
+];
+pub const CLIENTS_TITLE: &str = "“The same client always goes to the same server”";
+pub const CLIENTS_HEAD: [&str; 3] = ["Client", "Hash mod N", "Consistent hashing"];
+pub const FLOWS: &str = "Who sends to whom";
+pub const FLOWS_HEAD: [&str; 3] = ["From", "To", "Keys"];
+pub const LOADS: &str = "Every server before and after";
+pub const LOADS_HEAD: [&str; 5] = ["Server", "Keys before", "Keys after", "Sends", "Receives"];
+/// The nodes that are listed.
+pub const LOADS_MAX: usize = 32;
+pub const NOTHING_CHANGES: &str = "Nothing has changed yet. Add a server.";
+pub const NONE: &str = "–";
+pub const BACKUP: &str = "a backup";
+pub const SCHEME_COLUMN: &str = "Scheme";
+pub const FIGURES_HINT: &str = "A formula gives the average over all possible tokens and keys. This cluster is one random draw, so it differs a little. The formula is exact for hash mod N, for ⌊S/N⌋ shards, and where nothing moves. The coefficient of variation is √((N − 1)/(NV + 1)) on a ring, and √((N − 1)/keys) for keys that are placed one by one.";
+
+pub const SAMPLING: &str =
+    "This appears a moment after you change the settings. It needs at least one change of the cluster.";
+pub const MOVED_CURVE: &str = "How much moves when a server joins";
+pub const MOVED_CURVE_SAID: &str = "The share of keys that move when one more server joins, by the number of servers before. With hash mod N, nearly all keys move in a large cluster. On a ring, nearly none do.";
+pub const MOVED_X: &str = "Servers before";
+pub const MOVED_Y: &str = "Keys that move, %";
+pub const MOD_SAMPLED: &str = "Hash mod N, sampled";
+pub const MOD_CLOSED: &str = "N/(N + 1)";
+pub const RING_SAMPLED: &str = "Ring, sampled";
+pub const RING_CLOSED: &str = "1/(N + 1)";
+pub const CURVE_HINT: &str =
+    "Sampled: the average of 40 clusters with different tokens and keys. The band is its 95 % confidence interval.";
+pub const EVEN_CURVE: &str = "How evenly a ring spreads the keys";
+pub const EVEN_X: &str = "Virtual nodes per server";
+pub const EVEN_Y: &str = "Coefficient of variation";
+pub const EVEN_SAMPLED: &str = "Sampled, with 10,000 keys";
+pub const EVEN_CLOSED: &str = "√((N − 1)/(NV + 1)), and the chance of the keys";
+pub const TOKENS: &str = "One token per server, or many";
+pub const TOKENS_HEAD: [&str; 5] =
+    ["Tokens per server", "Keys that move", "Fullest server", "Coefficient of variation", "Who sends to whom"];
+pub const TOKENS_HINT: &str = "In the first paper on consistent hashing (1997), each server has one token. Then chance decides how much of the ring each server gets. A new server takes keys from only one other server, and a failed server leaves all its keys to only one. That is why databases give each server many tokens, or use a table of shards.";
+
+/// What the curve of evenness shows.
+pub fn even_said(n_nodes: u16, first: f64) -> String {
+    format!(
+        "The coefficient of variation of the loads of {n_nodes} servers on a ring, by virtual nodes per server. It is {} with one, and falls with the square root of their number.",
+        fixed(first, 3)
+    )
+}
+
+/// What stands below it.
+pub fn even_hint(n_nodes: u16, largest: f64) -> String {
+    format!(
+        "These are {n_nodes} servers. With one token each, the fullest has {} times its fair share on average: 1 + 1/2 + … + 1/{n_nodes}.",
+        fixed(largest, 2)
+    )
+}
+
+/// How many pairs of nodes a change has.
+pub fn partners(stage: &Stage) -> String {
+    let count = |of: fn(&Load) -> u32| stage.loads.iter().filter(|load| of(load) > 0).count();
+    let (from, to) = (count(|load| load.n_sent), count(|load| load.n_received));
+    match stage.n_flows {
+        0 => "none".to_owned(),
+        _ => format!("{from} to {to}"),
+    }
+}
+
+/// What a scheme is called.
+pub fn scheme(kind: Kind) -> &'static str {
+    match kind {
+        Kind::ModN => "Hash mod N",
+        Kind::Fixed => "Fixed number of shards",
+        Kind::Dynamic => "Dynamic shards",
+        Kind::PerNode => "Shards per server",
+        Kind::Ring => "Consistent hashing",
+        Kind::Rendezvous => "Rendezvous hashing",
+        Kind::Jump => "Jump hashing",
+    }
+}
+
+/// The same, where there is little room.
+pub fn scheme_short(kind: Kind) -> &'static str {
+    match kind {
+        Kind::Fixed => "Fixed shards",
+        Kind::Ring => "Ring",
+        Kind::Rendezvous => "Rendezvous",
+        kind => scheme(kind),
+    }
+}
+
+/// Why a scheme has no setting of its own.
+pub fn no_setting(kind: Kind) -> &'static str {
+    match kind {
+        Kind::ModN => "The server is the remainder of hash ÷ N. There is nothing to set.",
+        Kind::Rendezvous => {
+            "Each server gets a score for the key, and the highest score wins. There is nothing to set."
+        }
+        _ => "The hash alone gives the server’s number. There is nothing to set, and only the last server can leave.",
+    }
+}
+
+/// Millionths as a percentage with so many decimals; what is not nothing never looks like it.
+pub fn percent(ppm: u32, decimals: u32) -> String {
+    let exact = f64::from(ppm) / 10_000.0;
+    let decimals = if ppm > 0 && ppm < 1_000 { decimals.max(3) } else { decimals };
+    format!("{}\u{a0}%", fixed(exact, decimals))
+}
+
+/// A share in millionths.
+pub fn ppm(share: f64) -> u32 {
+    (share * 1e6 + 0.5) as u32
+}
+
+/// Data as people say it.
+pub fn bytes(bytes: u64) -> String {
+    let units = [(1_000_000_000_000, "TB"), (1_000_000_000, "GB"), (1_000_000, "MB"), (1_000, "kB")];
+    match units.into_iter().find(|(unit, _)| bytes >= *unit) {
+        Some((unit, name)) => format!("{}\u{a0}{name}", fixed(bytes as f64 / unit as f64, 1)),
+        None => format!("{bytes}\u{a0}B"),
+    }
+}
+
+/// Thousandths as a factor.
+pub fn times(permille: u32) -> String {
+    format!("{}\u{a0}×", fixed(f64::from(permille) / 1_000.0, 2))
+}
+
+/// A coefficient of variation from millionths.
+pub fn cv(ppm: u32) -> String {
+    fixed(f64::from(ppm) / 1_000_000.0, 3)
+}
+
+/// The share of keys that a scheme moves, or that it cannot do the change.
+pub fn moved_short(side: &Side, at: usize) -> String {
+    match (side.stage(at), &side.outcome) {
+        (Some((_, stage, _)), _) => percent(stage.moved_ppm(), 1),
+        (None, Err(_)) => "not possible".to_owned(),
+        (None, Ok(_)) => NONE.to_owned(),
+    }
+}
+
+/// How full the fullest node is. On fewer keys than the others have chance alone makes nodes uneven, so nothing is
+/// said.
+pub fn fullest_short(config: &RebalancingConfig, side: &Side, at: usize) -> String {
+    match side.stage(at) {
+        None => NONE.to_owned(),
+        Some(_) if side.n_keys < config.n_keys => "not compared".to_owned(),
+        Some((_, _, after)) => times(after.evenness.max_permille),
+    }
+}
+
+/// Why a scheme is not compared by its fullest node; nothing where all place the same keys.
+pub fn fewer_keys(config: &RebalancingConfig, run: &RebalancingRun) -> Option<String> {
+    let side = run.sides.iter().find(|side| side.outcome.is_ok() && side.n_keys < config.n_keys)?;
+    Some(format!(
+        "{} needs a score for each key on each server, so only {} keys are placed here. With so few keys, chance makes the servers less even than under the other schemes.",
+        scheme(side.kind),
+        grouped(side.n_keys.into())
+    ))
+}
+
+pub fn time_short(side: &Side, at: usize) -> String {
+    side.stage(at).map_or_else(|| NONE.to_owned(), |(_, stage, _)| brief(stage.duration))
+}
+
+/// A duration to two units.
+fn brief(span: Tick) -> String {
+    let units = [(Tick::DAY, "d"), (Tick::HOUR, "h"), (Tick::MINUTE, "min"), (Tick::SECOND, "s")];
+    match units.iter().position(|(unit, _)| span >= *unit) {
+        None => span.to_string(),
+        Some(3) => format!("{} s", fixed(span.0 as f64 / 1e6, 1)),
+        Some(at) => {
+            let ((large, name), (small, rest)) = (units[at], units[at + 1]);
+            // Rounded to the smaller unit, so that no sixty of it are left.
+            let n = (span.0 + small.0 / 2) / small.0;
+            let each = large.0 / small.0;
+            format!("{} {name} {} {rest}", n / each, n % each)
+        }
+    }
+}
+
+/// The share of keys that moves between nodes that were there before and stay.
+pub fn between_old(side: &Side, at: usize) -> String {
+    let share = |stage: &Stage| u64::from(stage.n_between_old) * 1_000_000 / u64::from(stage.n_kept.max(1));
+    side.stage(at).map_or_else(|| NONE.to_owned(), |(_, stage, _)| percent(share(stage) as u32, 1))
+}
+
+/// What is drawn, in a sentence.
+pub fn drawn(drawn: Drawn) -> String {
+    match drawn {
+        Drawn::Arcs => {
+            "The inner ring is before the change, and the outer ring is after it. The marks between them show what moves. The dots are keys. Each key belongs to the next token clockwise."
+                .to_owned()
+        }
+        Drawn::Parts { n, of } => format!(
+            "The inner ring is before the change, and the outer ring is after it. There are {} tokens, which is too many to draw. So each of {n} parts shows the server that owns most of it, and very thin pieces are left out.",
+            grouped(of.into())
+        ),
+        Drawn::Shards => {
+            "Each cell is a shard, in the row of the server that has it now. A shard with a frame has moved. Its pattern and letter show the server it came from."
+                .to_owned()
+        }
+        Drawn::SomeShards { n, of } => format!(
+            "Each cell is a shard, in the row of the server that has it now. The picture shows {n} of {} shards. A shard with a frame has moved. Its pattern and letter show the server it came from.",
+            grouped(of.into())
+        ),
+        Drawn::Keys { n, of } => format!(
+            "Each cell is a key, in the row of the server that has it now. The picture shows the first {n} of {} keys. A key with a frame has moved. Its pattern and letter show the server it came from.",
+            grouped(of.into())
+        ),
+    }
+}
+
+/// What stands in the middle of the ring: the share that moves, and what it is compared with.
+pub fn middle(side: &Side, at: usize) -> Vec<String> {
+    let Some((before, _, after)) = side.stage(at) else { return Vec::new() };
+    let least = percent(run::least_ppm(before, after), 1);
+    vec![moved_short(side, at), "of the keys move".to_owned(), format!("fair shares need {least}")]
+}
+
+/// What stands below cells where the page says nothing else of them.
+pub fn below(side: &Side, at: usize, drawn: Drawn) -> Option<MapCaption> {
+    let (before, stage, after) = side.stage(at)?;
+    let least = percent(run::least_ppm(before, after), 1);
+    let moved = if stage.moved_ppm() == 0 { "None".to_owned() } else { moved_short(side, at) };
+    let thing = if matches!(drawn, Drawn::Keys { .. }) { "key" } else { "shard" };
+    Some(MapCaption {
+        total: format!("{moved} of the keys move. Fair shares need {least}."),
+        from_a: format!("a {thing} that was on server A before"),
+        moved: format!("a {thing} that has moved"),
+    })
+}
+
+/// What a change moves of the photos that are drawn, as a sentence.
+pub fn photos(kind: Kind, n_moved: usize, n: usize) -> String {
+    format!("{}: {n_moved} of {n} photos must move.", scheme(kind))
+}
+
+/// The same as its owner says it.
+pub fn must_move(n_moved: usize, n: usize) -> [String; 2] {
+    match n_moved {
+        0 => [format!("{n} photos,"), "each in its place".to_owned()],
+        _ => [format!("{n_moved} of {n} photos"), "must move".to_owned()],
+    }
+}
+
+/// How a photo's server is found, in a few words.
+pub fn how(kind: Kind) -> &'static str {
+    match kind {
+        Kind::ModN => "by number",
+        Kind::Ring => "on a ring",
+        kind => scheme(kind),
+    }
+}
+
+/// What a photo is asked for as an example.
+pub fn where_is(photo: u64) -> String {
+    format!("Where is photo {photo}?")
+}
+
+/// How many servers there are.
+pub fn servers(n: u64) -> String {
+    format!("{n} servers")
+}
+
+/// The remainder that names the server.
+pub fn divided(photo: u64, n: u64) -> String {
+    format!("{photo} ÷ {n} leaves {}", photo % n.max(1))
+}
+
+/// A change as a heading: `2. Server D fails`.
+pub fn nth(at: usize, change: Change) -> String {
+    format!("{}. {}", at + 1, happens(change))
+}
+
+/// What a change does and what it costs under the scheme that is drawn: the figure, and what else is to be said.
+pub fn outcome(side: &Side, at: usize) -> [String; 2] {
+    match (side.stage(at), &side.outcome) {
+        (Some((before, stage, after)), _) => {
+            let (moved, all) = (percent(stage.moved_ppm(), 1), grouped(stage.n_kept.into()));
+            let figure = format!("{}: {moved} of {all} keys move.", happens(stage.change));
+            let least = match run::least_ppm(before, after) {
+                0 => String::new(),
+                least => format!("For fair shares, {} have to move. ", percent(least, 1)),
+            };
+            [figure, least + &meanwhile(stage.meanwhile)]
+        }
+        (None, Err(fault)) => [format!("{} cannot do this: {fault}.", scheme(side.kind)), String::new()],
+        (None, Ok(_)) => [NOTHING_CHANGES.to_owned(), String::new()],
+    }
+}
+
+fn happens(change: Change) -> String {
+    let factor = |tenths: u32| fixed(f64::from(tenths) / 10.0, u32::from(!tenths.is_multiple_of(10)));
+    match change {
+        Change::Add { n: 1, weight: 1 } => "A server joins".to_owned(),
+        Change::Add { n: 1, weight } => format!("A server of weight {weight} joins"),
+        Change::Add { n, weight: 1 } => format!("{n} servers join"),
+        Change::Add { n, weight } => format!("{n} servers of weight {weight} join"),
+        Change::Remove(node) => format!("Server {} leaves", letters(node)),
+        Change::Fail(node) => format!("Server {} fails", letters(node)),
+        Change::Grow { factor_tenths } => format!("The data grows to {} times its size", factor(factor_tenths)),
+        Change::Shrink { factor_tenths } => format!("The data shrinks to 1/{} of its size", factor(factor_tenths)),
+    }
+}
+
+/// Who serves while the keys move.
+pub fn meanwhile(of: MigrationSource) -> String {
+    match of {
+        MigrationSource::Nobody => "Nothing has to move.".to_owned(),
+        MigrationSource::OldOwner => "Until a key has arrived, its old server still serves it.".to_owned(),
+        MigrationSource::CopiesOf(node) => {
+            format!("Server {} is gone. Other servers that hold copies of its keys serve and send them.", letters(node))
+        }
+        MigrationSource::BackupOf(node) => {
+            format!("Server {} is gone. Its data comes from a backup.", letters(node))
+        }
+    }
+}
+
+/// Who owns a key, and why.
+pub fn key_said(kind: Kind, key: &str, owners: Option<[u16; 2]>) -> String {
+    let Some([before, after]) = owners else { return String::new() };
+    let why = match kind {
+        Kind::ModN => "that is the remainder of hash ÷ N",
+        Kind::Fixed => "the table gives its shard to that server",
+        Kind::Dynamic => "its hash lies in a shard of that server",
+        Kind::PerNode => "its hash lies in a shard of that server",
+        Kind::Ring => "that server has the next token clockwise",
+        Kind::Rendezvous => "that server has the highest score",
+        Kind::Jump => "its hash jumps to that server",
+    };
+    let hash = hash::of(key.as_bytes()) >> 32;
+    let is_same = before == after;
+    let [before, after] = [before, after].map(letters);
+    match is_same {
+        true => format!("{key} (hash {hash:08x} …) stays on server {after}, because {why}."),
+        false => format!("{key} (hash {hash:08x} …) moves from server {before} to server {after}, because {why} now."),
+    }
+}
+
+/// What the list of nodes leaves out.
+pub fn loads_hint(stage: &Stage) -> String {
+    let n = stage.loads.len();
+    let left_out =
+        if n > LOADS_MAX { format!("These are the first {LOADS_MAX} of {n} servers. ") } else { String::new() };
+    format!("{left_out}{}", meanwhile(stage.meanwhile))
+}
+
+/// What the list of transfers leaves out.
+pub fn flows_hint(stage: &Stage) -> String {
+    let n = stage.n_flows;
+    match stage.flows.len() as u32 {
+        shown if shown < n => format!("These are the {shown} largest of {} transfers.", grouped(n.into())),
+        _ => format!("{n} transfers, the largest first."),
+    }
+}
+
+/// What a look-up takes.
+pub fn look_up(config: &RebalancingConfig, kind: Kind, state: &State) -> String {
+    let units = state.nodes.iter().map(|(node, _)| u32::from(node.weight)).sum();
+    let cost = Cost::of(config.scheme(kind), units, state.n_shards);
+    let hashes =
+        fixed(f64::from(cost.n_hashes_hundredths) / 100.0, u32::from(!cost.n_hashes_hundredths.is_multiple_of(100)));
+    let compared = match cost.n_comparisons {
+        0 => String::new(),
+        n => format!(", {} comparisons", grouped(n.into())),
+    };
+    let s = if hashes == "1" { "hash" } else { "hashes" };
+    format!("{hashes} {s}{compared}, a table of {} entries", grouped(cost.n_entries.into()))
+}
+
+/// How many of the clients go elsewhere.
+pub fn clients(n_moved: [usize; 2]) -> String {
+    if n_moved == [0, 0] {
+        return "All 10 clients stay with their server.".to_owned();
+    }
+    format!(
+        "With hash mod N, {} of 10 clients go to another server. With consistent hashing, it is {} of 10. So neither can promise “always”. A client that changes its server loses its session.",
+        n_moved[0], n_moved[1]
+    )
+}
+
+/// Where a client goes.
+pub fn client(owners: [u16; 2]) -> String {
+    match owners[0] == owners[1] {
+        true => letters(owners[0]),
+        false => format!("{} → {} ✗", letters(owners[0]), letters(owners[1])),
+    }
+}
+
+// --- The report
+
+/// The outcome as lines of text; what evidence is held against.
+pub fn report(config: &RebalancingConfig, run: &RebalancingRun) -> String {
+    let mut lines = vec![
+        format!(
+            "Cluster: {} servers, {} keys, {}, {} MB/s each, seed {}",
+            config.n,
+            grouped(config.n_keys.into()),
+            bytes(u64::from(config.gb) * 1_000_000_000),
+            grouped(config.mbs.into()),
+            config.seed
+        ),
+        format!("Changes: {}", write_changes(&config.changes)),
+    ];
+    run.sides.iter().for_each(|side| side_lines(config, side, &mut lines));
+    let at = config.at;
+    let side = run.side(config.kind);
+    lines.push(format!("Shown: {}", scheme(config.kind)));
+    if let Some((_, stage, _)) = side.stage(at) {
+        lines.push(meanwhile(stage.meanwhile));
+        lines.extend(stage.loads.iter().take(LOADS_MAX).map(|load| {
+            let share = |n: Option<u32>| n.map_or("not there".to_owned(), |n| format!("{} keys", grouped(n.into())));
+            format!("Server {}: {} before, {} after", letters(load.node.id), share(load.n_before), share(load.n_after))
+        }));
+    }
+    let placements = run::placements(config, side, at);
+    lines.push(key_said(config.kind, &config.key, run::owners_of(&config.key, side, at, placements.as_ref())));
+    lines.extend(client_lines(config, run));
+    lines.extend(overload::lines(&Both::of(&config.overload())));
+    // Authors write plain spaces.
+    lines.join("\n").replace('\u{a0}', " ")
+}
+
+fn side_lines(config: &RebalancingConfig, side: &Side, lines: &mut Vec<String>) {
+    let name = scheme(side.kind);
+    let outcome = match &side.outcome {
+        Ok(outcome) => outcome,
+        Err(fault) => return lines.push(format!("{name}: not possible, {fault}")),
+    };
+    if side.n_keys < config.n_keys {
+        lines.push(format!(
+            "{name}: {} of the keys, too few to compare how even the servers are",
+            grouped(side.n_keys.into())
+        ));
+    }
+    for (at, stage) in outcome.stages.iter().enumerate() {
+        let (before, after) = (&outcome.states[at], &outcome.states[at + 1]);
+        let closed = run::closed(config, side, at);
+        let name =
+            if outcome.stages.len() > 1 { format!("{name}, {}", nth(at, stage.change)) } else { name.to_owned() };
+        lines.push(format!("{name}: {}", moved_sentence(closed, stage, before, after)));
+        if stage.n_between_old > 0 {
+            lines.push(format!("{name}: {} of the keys move between servers that stay", between_old(side, at)));
+        }
+        lines.push(format!("{name}: {}", transfer_sentence(side, stage)));
+        lines.push(format!("{name}: {}", evenness_sentence(closed.and_then(|closed| closed.cv_after), after)));
+    }
+    let Some(state) = outcome.states.last() else { return };
+    if outcome.stages.is_empty() {
+        lines.push(format!("{name}: {}", evenness_sentence(None, state)));
+    }
+    lines.push(format!("{name}: a look-up needs {}", look_up(config, side.kind, state)));
+    if state.n_shards > 0 {
+        lines.push(format!("{name}: {} shards in the end", grouped(state.n_shards.into())));
+    }
+}
+
+/// `90.9 % of the keys move (formula 90.91 %, even spread 9.09 %)`.
+fn moved_sentence(closed: Option<Closed>, stage: &Stage, before: &State, after: &State) -> String {
+    let closed = closed.and_then(|closed| closed.moved);
+    let closed = closed.map(|share| format!("formula {}, ", percent(ppm(share), 2))).unwrap_or_default();
+    let least = percent(run::least_ppm(before, after), 2);
+    format!("{} of the keys move ({closed}even spread {least})", percent(stage.moved_ppm(), 1))
+}
+
+fn transfer_sentence(side: &Side, stage: &Stage) -> String {
+    let data = bytes(u64::from(stage.n_moved) * side.key_bytes);
+    match stage.busiest {
+        Some((node, is_sending)) => {
+            let way = if is_sending { "out of" } else { "into" };
+            format!("{data} move in {}, the busiest link is the one {way} {}", stage.duration, letters(node))
+        }
+        None => "no data move".to_owned(),
+    }
+}
+
+fn evenness_sentence(closed_cv: Option<f64>, state: &State) -> String {
+    let closed = closed_cv.map(|closed| format!(" (formula {})", fixed(closed, 3))).unwrap_or_default();
+    let even = state.evenness;
+    format!(
+        "the fullest server has {} its fair share, the emptiest {}, coefficient of variation {}{closed}",
+        times(even.max_permille),
+        times(even.min_permille),
+        cv(even.cv_ppm)
+    )
+}
+
+fn client_lines(config: &RebalancingConfig, run: &RebalancingRun) -> Vec<String> {
+    let owners = [Kind::ModN, Kind::Ring].map(|kind| run::clients(config, run.side(kind)));
+    let [Some(by_mod), Some(by_ring)] = owners else { return Vec::new() };
+    let moved = |owners: &[[u16; 2]]| owners.iter().filter(|owners| owners[0] != owners[1]).count();
+    let mut lines = vec![clients([moved(&by_mod), moved(&by_ring)])];
+    lines.extend(CLIENTS.iter().zip(by_mod.iter().zip(&by_ring)).map(|(name, (by_mod, by_ring))| {
+        format!("Client {name}: {} by hash mod N, {} by consistent hashing", client(*by_mod), client(*by_ring))
+    }));
+    lines
+}
+
+// What the conditions of challenges ask.
+
+pub fn goal_scheme(word: &str) -> String {
+    format!("Scheme: {word}")
+}
+
+pub fn goal_nodes(n: &str, now: usize) -> String {
+    format!("At least {n} servers at the end (now {now})")
+}
+
+pub fn goal_moved(max: &str, now: &str) -> String {
+    format!("No change moves more than {max}\u{a0}% of the keys (now {now})")
+}
+
+pub fn goal_fullest(max: &str, now: &str) -> String {
+    format!("At the end, the fullest server has at most {max} × its fair share (now {now})")
+}
+
+pub fn goal_seconds(max: &str, now: &str) -> String {
+    format!("No change takes longer than {max}\u{a0}s (now {now})")
+}
+
+pub fn goal_table(max: &str, now: &str) -> String {
+    format!("A look-up needs a table of at most {max} entries (now {now})")
+}
+
+pub fn goal_gone(node: u16) -> String {
+    format!("Server {} is gone at the end", letters(node))
+}
+
+pub fn goal_mbs(max: &str) -> String {
+    format!("At most {max}\u{a0}MB/s per server")
+}
+
+pub fn goal_gb(min: &str) -> String {
+    format!("At least {min}\u{a0}GB at the start")
+}
+
+/// The panel on overload.
+pub mod overload {
+    use faultline_model::placement::overload::{Decider, Order, OverloadOutcome, Trouble};
+
+    use super::super::overload::{Both, DECIDERS};
+    use crate::ui::format::{fixed, grouped};
+
+    pub const TITLE: &str = "Who should move shards: the cluster or a human?";
+    pub const INTRO: &str = "A detector declares a server dead if it answers too late. It cannot tell a slow server from a dead one. You see the same trouble twice. On one side, the cluster immediately moves the shards of such a server. On the other, an alarm wakes a human, who looks and decides. Nothing is scripted: each second follows from the one before.";
+    pub const TROUBLE: &str = "What goes wrong after two minutes";
+    pub const LOAD: &str = "Load before the trouble, % of the capacity";
+    pub const EXTRA: &str = "Extra requests during the trouble, %";
+    pub const THROTTLE: &str = "Capacity that a transfer uses, %";
+    pub const TIMEOUT: &str = "Time-out of the detector, s";
+    pub const AFTER: &str = "Time until the human looks, min";
+    pub const ORDER: &str = "What the human does with a slow server";
+    pub const MORE: &str = "Servers, duration, shard size";
+    pub const NODES: &str = "Servers, with ten shards each";
+    pub const MINUTES: &str = "Duration of the extra requests, min";
+    pub const SHARD_MB: &str = "Size of a shard, MB";
+    pub const SUMS: &str = "Results";
+    pub const SUMS_HEAD: [&str; 6] = [
+        "Who decides",
+        "Failed requests",
+        "Late answers",
+        "Most servers declared dead at once",
+        "False alarms",
+        "Transfers",
+    ];
+    pub const TIME: &str = "Time, min";
+    pub const FAILING: &str = "Failed requests, %";
+    pub const LANES_HINT: &str = "Each lane is a server, and the numbers below are minutes. The dashed line is the start of the trouble. A thin line means that all is well. A slightly higher mark means that the server sends or receives a shard. Half height means that its answers take longer than a second. Full height means that it is declared dead, and dark that it really is dead. A server can answer 1,000 requests a second, or move 100 MB a second. Clients give up after ten seconds.";
+
+    pub fn trouble(trouble: Trouble) -> &'static str {
+        match trouble {
+            Trouble::Hot => "The keys of server A become popular",
+            Trouble::Surge => "All keys become popular",
+            Trouble::Crash => "Server A crashes",
+        }
+    }
+
+    pub fn order(order: Order) -> &'static str {
+        match order {
+            Order::Wait => "leave it alone",
+            Order::Shed => "make it refuse extra requests",
+            Order::AddNode => "add a server",
+        }
+    }
+
+    pub fn decider(decider: Decider) -> &'static str {
+        match decider {
+            Decider::Cluster => "The cluster decides",
+            Decider::Human => "A human decides",
+        }
+    }
+
+    /// Thousandths as a percentage.
+    fn percent(permille: u32) -> String {
+        format!("{}\u{a0}%", fixed(f64::from(permille) / 10.0, 1))
+    }
+
+    /// A row of [`SUMS_HEAD`].
+    pub fn sums(outcome: &OverloadOutcome) -> Vec<String> {
+        vec![
+            percent(outcome.failed_permille()),
+            percent(outcome.late_permille()),
+            outcome.n_suspected_max.to_string(),
+            outcome.n_false_alarms.to_string(),
+            outcome.n_transfers.to_string(),
+        ]
+    }
+
+    /// Both, in a sentence.
+    pub fn description(both: &Both) -> String {
+        let [cluster, human] = &both.0;
+        let better = match (cluster.n_failed, human.n_failed) {
+            (cluster, human) if cluster > human => "Here the human does better.",
+            (cluster, human) if cluster < human => "Here the cluster does better.",
+            _ => "Both do equally well.",
+        };
+        format!(
+            "If the cluster decides, {} of the requests fail. If a human decides, {} fail. {better}",
+            percent(cluster.failed_permille()),
+            percent(human.failed_permille())
+        )
+    }
+
+    /// The lanes of one of them, in a sentence.
+    pub fn lanes(decider: Decider, outcome: &OverloadOutcome) -> String {
+        format!(
+            "{}: every server over forty minutes. At most {} were declared dead at once. False alarms: {}.",
+            self::decider(decider),
+            outcome.n_suspected_max,
+            outcome.n_false_alarms
+        )
+    }
+
+    pub fn events(n: usize) -> String {
+        format!("What happened ({n} events)")
+    }
+
+    pub fn more_events(n: usize) -> String {
+        format!("and {n} more")
+    }
+
+    /// Lines of the report.
+    pub fn lines(both: &Both) -> Vec<String> {
+        let line = |(decider, outcome): (&Decider, &OverloadOutcome)| {
+            let last = match outcome.last_failure_s() {
+                Some(second) => format!("the last request failed after {} min", second / 60),
+                None => "no request failed".to_owned(),
+            };
+            format!(
+                "Overload, {}: {} of {} requests failed, {} were answered late; at most {} declared dead at once, false alarms: {}; {} transfers; longest wait {}\u{a0}s; {last}",
+                if *decider == Decider::Cluster { "the cluster decides" } else { "a human decides" },
+                percent(outcome.failed_permille()),
+                grouped(outcome.n_asked),
+                percent(outcome.late_permille()),
+                outcome.n_suspected_max,
+                outcome.n_false_alarms,
+                outcome.n_transfers,
+                outcome.wait_max_ms() / 1_000
+            )
+        };
+        DECIDERS.iter().zip(&both.0).map(line).collect()
+    }
+}

@@ -1,0 +1,166 @@
+//! The picture: what Ana asks for becomes a line of the leader's log, the followers repeat it, and each server shows
+//! the table that it comes to.
+
+use faultline_model::statements::{Column, ReplayOutcome, Table};
+use yew::prelude::*;
+
+use super::strings;
+use crate::ui::widgets::{by_key, nothing};
+use crate::viz::avatar::{Mood, Speaker, person, says};
+use crate::viz::primitives::{machine_of_lines, text};
+
+/// So many lines of the log, and so many rows of a table are drawn. The lists below the picture have all.
+const LINES_MAX: usize = 3;
+const ROWS_MAX: usize = 4;
+/// The widths of a table's columns, in percent.
+const COLUMNS: [i32; 4] = [12, 30, 24, 34];
+
+/// Where things stand, in units of the picture.
+struct Frame {
+    is_tall: bool,
+    width: i32,
+    /// How wide a server is, and how large its name, its table and its log are written.
+    server: i32,
+    letters: [i32; 3],
+}
+
+const WIDE: Frame = Frame { is_tall: false, width: 900, server: 270, letters: [30, 20, 15] };
+const TALL: Frame = Frame { is_tall: true, width: 358, server: 174, letters: [20, 14, 12] };
+
+/// The leader, its log, and the followers' tables.
+pub fn drawing(outcome: &ReplayOutcome, is_narrow: bool) -> Html {
+    let frame = if is_narrow { &TALL } else { &WIDE };
+    let n = outcome.followers.len() as i32;
+    let each = frame.height(outcome);
+    // Room for Ana, however little the servers have.
+    let all = n * (each + 22);
+    let height = if is_narrow { 2 * each + 76 } else { (all + 26).max(300) };
+    let leader = if is_narrow { [frame.width - 8 - 226 / 2, 8 + each / 2] } else { [340, height / 2] };
+    let follower = |nth: i32| match is_narrow {
+        true => [if n == 1 { frame.width / 2 } else { 4 + 87 + nth * 176 }, height - each / 2 - 8],
+        false => [frame.width - 8 - frame.server / 2, (height - all + 22 + each) / 2 + nth * (each + 22)],
+    };
+    let way = |nth: i32| {
+        let [[x, y], [to_x, to_y]] = [leader, follower(nth)];
+        match is_narrow {
+            true => format!("M{x} {}V{}H{to_x}V{}", y + each / 2, y + each / 2 + 34, to_y - each / 2),
+            false => format!("M{} {y}H{}V{to_y}H{}", x + 135, (x + to_x) / 2, to_x - 135),
+        }
+    };
+    let copy = |(nth, table): (i32, &Table)| frame.server(outcome, nth as u8 + 1, table, follower(nth), each);
+    let (agree, verdict) = match outcome.differences.is_empty() && !outcome.is_unreadable {
+        true => ("agree", strings::AGREE),
+        false => ("differ", strings::DIFFER),
+    };
+    let (size, below) = if is_narrow { (14, 20) } else { (24, 38) };
+    let class = if outcome.is_unreadable { "cable" } else { "trail write" };
+    html! {
+        <svg class="people-picture log-picture" role="img" aria-label={strings::picture(outcome)}
+            viewBox={format!("0 0 {} {height}", frame.width)}>
+            <path {class} d={(0..n).map(way).collect::<String>()} />
+            { frame.ana(outcome, leader) }
+            { frame.server(outcome, 0, &outcome.leader, leader, each) }
+            { by_key((0..).zip(&outcome.followers).map(copy)) }
+            { text(agree, [if is_narrow { 62 } else { leader[0] }, leader[1] + each / 2 + below], size, verdict) }
+        </svg>
+    }
+}
+
+impl Frame {
+    /// How high each server is: as the fullest one needs.
+    fn height(&self, outcome: &ReplayOutcome) -> i32 {
+        let [name, row, line] = self.letters;
+        let tables = std::iter::once(&outcome.leader).chain(&outcome.followers);
+        let n_rows = tables.map(|table| table.rows().len()).max().unwrap_or_default();
+        let n_lines = outcome.log.len().clamp(1, LINES_MAX) as i32;
+        let n_rows = n_rows.clamp(1, ROWS_MAX) as i32 + i32::from(n_rows > ROWS_MAX);
+        name * 3 / 2 + n_lines * line * 3 / 2 + 18 + (n_rows + 1) * row * 8 / 5 + 4
+    }
+
+    /// A server with the newest lines of the log and its table. The leader has the number 0.
+    fn server(&self, outcome: &ReplayOutcome, replica: u8, table: &Table, [x, y]: [i32; 2], height: i32) -> Html {
+        let Frame { is_tall, letters: [name, row, line], .. } = *self;
+        let width = if is_tall && replica == 0 { 226 } else { self.server };
+        let (left, top) = (x - width / 2, y - height / 2);
+        let (inner, room) = (left + 8, width - 16);
+        let n_lines = outcome.log.len().min(LINES_MAX);
+        let paper = [top + name * 3 / 2, n_lines.max(1) as i32 * line * 3 / 2 + 10];
+        let written = outcome.log[outcome.log.len() - n_lines..].iter().enumerate().map(|(nth, line_of_log)| {
+            // A letter is about half as wide as it is high.
+            let entry = strings::shortened(&strings::log_line(line_of_log), (room * 2 / line - 1) as usize);
+            html! {
+                <g key={nth}>
+                    { text("start", [inner + 6, paper[0] + line * (3 * nth as i32 + 3) / 2], line, entry) }
+                </g>
+            }
+        });
+        let role = if replica == 0 { strings::LEADS } else { strings::FOLLOWS };
+        let first = paper[0] + paper[1] + row * 3 / 2;
+        let column = |nth: usize| {
+            let before: i32 = COLUMNS[..nth].iter().sum();
+            inner + (before * 2 + COLUMNS[nth]) * room / 200
+        };
+        let head = Column::ALL.into_iter().enumerate().map(|(nth, of)| {
+            html! { <g key={nth}>{ text("soft", [column(nth), first], line, of.name()) }</g> }
+        });
+        let differs = |id: u8, column: Column| {
+            outcome.differences.iter().any(|it| (it.replica, it.row, it.column) == (replica, id, column))
+        };
+        let n_more = table.rows().len().saturating_sub(ROWS_MAX);
+        let rows = table.rows().iter().take(ROWS_MAX).enumerate().map(|(at, record)| {
+            let y = first + (at as i32 + 1) * row * 8 / 5;
+            let cell = |(nth, of): (usize, Column)| {
+                let is_other = differs(record.id, of);
+                let wide = COLUMNS[nth] * room / 100 - 4;
+                let ground =
+                    format!("M{} {}h{wide}v{}h-{wide}z", column(nth) - wide / 2, y - row * 11 / 10, row * 3 / 2);
+                html! {
+                    <g key={nth} class={if is_other { "differs" } else { "" }}>
+                        <path class="ground" d={if is_other { ground } else { String::new() }} />
+                        { text("", [column(nth), y], row, strings::shortened(&record.cell(of).to_string(), 8)) }
+                    </g>
+                }
+            };
+            html! { <g key={at}>{ for Column::ALL.into_iter().enumerate().map(cell) }</g> }
+        });
+        let more = if n_more > 0 { strings::more(n_more) } else { String::new() };
+        let paper_path = format!("M{inner} {}h{room}v{}h-{room}z", paper[0], paper[1]);
+        html! {
+            <g key={replica} class="server">
+                { machine_of_lines([x, y], [width, height], if is_tall { 2 } else { 4 }) }
+                { text("start name", [left + 12, top + name * 11 / 10], name, strings::letter(replica)) }
+                { text("start soft", [left + 16 + name, top + name * 11 / 10], row, role) }
+                <path class="paper" d={paper_path} />
+                { by_key(written) }
+                { by_key(head) }
+                { by_key(rows) }
+                { text("soft", [x, top + height - 10], line, more) }
+            </g>
+        }
+    }
+
+    /// Ana, who posts, and what comes of it.
+    fn ana(&self, outcome: &ReplayOutcome, [leader, y]: [i32; 2]) -> Html {
+        if outcome.log.is_empty() {
+            return nothing();
+        }
+        let post = || [AttrValue::from(strings::POST), AttrValue::default()];
+        match self.is_tall {
+            true => html! {
+                <>
+                    <path class="trail write" d={format!("M90 {y}H{}", leader - 113)} />
+                    { person(0, [54, y + 16], "0.8", Mood::Good) }
+                    { says([54, y - 41], [84, 28], Speaker::Below, Mood::Good, 14, post()) }
+                </>
+            },
+            false => html! {
+                <>
+                    <path class="trail write" d={format!("M140 {y}H{}", leader - 135)} />
+                    { person(0, [84, y], "1.12", Mood::Good) }
+                    { says([84, y - 90], [116, 40], Speaker::Below, Mood::Good, 19, post()) }
+                    { text("", [84, y + 78], 19, strings::ANA) }
+                </>
+            },
+        }
+    }
+}

@@ -1,0 +1,234 @@
+//! The lab's labels, and its outcome in sentences.
+
+use faultline_model::maths::estimates::checkpoint_interval;
+use faultline_model::maths::saving::{checkpoint_cost, lost_max, lost_mean, saved_per_second};
+use faultline_model::storage::power_cut::{Cut, Disk, Fate, Force, Page, Plan, Step, all_disks};
+
+use super::settings::SavedConfig;
+use super::step_order::in_a_line;
+use super::view_model::found_without_cut;
+use crate::ui::format::{fixed, grouped};
+
+pub const STAGE: &str = "What a power cut leaves";
+pub const CONTROLS: &str = "Story and promises";
+pub const STEPS: &str = "The steps";
+pub const END: &str = "The program ends here. It leaves out the steps below.";
+pub const DISKS: &str = "The disks";
+pub const DISKS_HINT: &str = "Choose a row of the picture, or one of these. The worst disks come first.";
+pub const DISKS_HEAD: [&str; 4] =
+    ["Pages on the disk", "Log on the disk", "Pages after the restart", "So the change is"];
+pub const FIGURES: &str = "Speed and loss";
+pub const FIGURES_HINT: &str = "The rows above need no luck. These figures do: each closed form, and beside it up to \
+    10,000 simulated power cuts or failures, with their 95 % interval.";
+pub const FIGURES_HEAD: [&str; 3] = ["What", "Closed form", "Simulated"];
+pub const SETTINGS: &str = "Settings";
+pub const RESET: &str = "Start over";
+/// What stands in the place of the rows while no power cut is tried.
+pub const CALM: &str = "The power stays on";
+
+pub const ORDER_LABEL: &str = "Order of the steps";
+pub const EARLY: &str = "Say “saved” before the force";
+pub const CUT_LABEL: &str = "The power can fail";
+pub const PAGES_LABEL: &str = "Pages that change together";
+pub const PAGES_HINT: &str = "A disk writes one page completely or not at all.";
+pub const CHECKSUM_LABEL: &str = "The log entry has a checksum";
+pub const FORCE_LABEL: &str = "When the program forces something to disk";
+pub const TOGETHER_LABEL: &str = "Changes that share a force";
+pub const TAKES_LABEL: &str = "A force takes";
+pub const RATE_LABEL: &str = "Changes a second, if they don’t wait for a force";
+pub const EVERY_LABEL: &str = "They are forced every";
+pub const EVERY_HINT: &str = "Redis does it every second, if its log is on and its settings are the default ones.";
+pub const CHECKPOINT_LABEL: &str = "A checkpoint takes";
+pub const MTBF_LABEL: &str = "Time between failures";
+
+pub const WHOLE: &str = "A change is there completely, or not at all";
+pub const KEPT: &str = "What was called saved is there";
+
+pub const PER_SECOND: &str = "Changes a second";
+pub const LOST_MEAN: &str = "Changes that a power cut loses, on average";
+pub const LOST_MAX: &str = "Changes that a power cut loses, at worst";
+pub const INTERVAL: &str = "Best time between checkpoints, by Young’s formula";
+pub const COST: &str = "Time that checkpoints and repeated work cost";
+
+/// A step.
+pub fn step(step: Step) -> &'static str {
+    match step {
+        Step::Log => "write the log",
+        Step::ForceLog => "force the log",
+        Step::Tell => "say “saved”",
+        Step::Pages => "write the pages",
+        Step::ForcePages => "force the pages",
+        Step::Clear => "clear the log",
+    }
+}
+
+/// What a kind of step means, in a few words.
+pub fn meaning(step: Step) -> &'static str {
+    match step {
+        Step::Log => "Write a log first",
+        Step::ForceLog | Step::ForcePages => "Force: wait for the disk",
+        Step::Tell => "Say “saved”",
+        Step::Pages => "Write the pages",
+        Step::Clear => "Clear the log",
+    }
+}
+
+/// What comes of a force.
+pub fn force(force: Force) -> &'static str {
+    match force {
+        Force::Works => "all of it reaches the disk",
+        Force::FailsOnce => "the first try fails, the second one succeeds",
+        Force::Lies => "the disk says “done”, and has it only in a cache",
+    }
+}
+
+/// What a power cut does to the change: `6 of 8 half changed`.
+pub fn outcome(fates: &mut dyn Iterator<Item = Fate>) -> String {
+    let (mut n, mut n_new, mut n_half, mut n_lost) = (0, 0, 0, 0);
+    for fate in fates {
+        n += 1;
+        match fate {
+            Fate::Old => {}
+            Fate::New => n_new += 1,
+            Fate::Half => n_half += 1,
+            Fate::Lost => n_lost += 1,
+        }
+    }
+    match (n_half, n_lost) {
+        (0, 0) if n_new == n => "all new".to_owned(),
+        (0, 0) if n_new == 0 => "all old".to_owned(),
+        (0, 0) => "all old or all new".to_owned(),
+        (0, 1) if n == 1 => "saved, but gone".to_owned(),
+        (0, _) => format!("{n_lost} of {n} gone"),
+        (_, 0) => format!("{n_half} of {n} half changed"),
+        _ => format!("{n_half} half, {n_lost} gone"),
+    }
+}
+
+/// A row in a line: `Power cut after write the pages: 6 of 8 half changed`.
+pub fn line(plan: &Plan, cut: &Cut) -> String {
+    format!("Power cut after {}: {}", step(cut.after), outcome(&mut cut.disks.iter().map(|disk| disk.fate(plan))))
+}
+
+/// The picture for those who do not see it.
+pub fn picture(plan: &Plan, cuts: &[Cut]) -> String {
+    if cuts.is_empty() {
+        return format!("{CALM}. The steps: {}.", in_a_line(&plan.steps));
+    }
+    let lines: Vec<String> = cuts.iter().map(|cut| line(plan, cut)).collect();
+    format!("What the disk can hold. {}.", lines.join(". "))
+}
+
+/// Both promises, each with the first row that breaks it.
+pub fn promises(plan: &Plan, cuts: &[Cut]) -> [(&'static str, Option<String>); 2] {
+    let has = |cut: &Cut, fate| cut.disks.iter().any(|disk| disk.fate(plan) == fate);
+    let broken = |fate| cuts.iter().find(|cut| has(cut, fate)).map(|cut| line(plan, cut));
+    [(WHOLE, broken(Fate::Half)), (KEPT, broken(Fate::Lost))]
+}
+
+/// All different disks, and how many of them are wrong.
+pub fn total(plan: &Plan, cuts: &[Cut]) -> String {
+    let disks = all_disks(cuts);
+    let n_with = |fate| disks.iter().filter(|disk| disk.fate(plan) == fate).count();
+    let (n_half, n_lost) = (n_with(Fate::Half), n_with(Fate::Lost));
+    format!("Different disks: {}. Half changed: {n_half}. Saved, but gone: {n_lost}", disks.len())
+}
+
+/// A disk in a row of the table: its pages, its log, the pages after the restart, and the outcome.
+pub fn disk(plan: &Plan, disk: Disk) -> [String; 4] {
+    let shown = |has: fn(Disk, u8) -> bool, missing: &str| {
+        let blocks = (0..plan.n_pages).map(|page| if has(disk, page) { "2" } else { missing });
+        blocks.collect::<Vec<_>>().join(" ")
+    };
+    let log = shown(Disk::has_logged, "–");
+    let after = disk.recovered(plan).map(page).collect::<Vec<_>>().join(" ");
+    let fate = match disk.fate(plan) {
+        Fate::Old => "all old",
+        Fate::New => "all new",
+        Fate::Half => "half changed",
+        Fate::Lost => "saved, but gone",
+    };
+    let log = if disk.has_end() { format!("{log} end") } else { log };
+    [shown(Disk::has_page, "1"), log, after, fate.to_owned()]
+}
+
+/// A page after the restart.
+pub fn page(page: Page) -> &'static str {
+    match page {
+        Page::Old => "1",
+        Page::New => "2",
+        Page::Garbage => "?",
+    }
+}
+
+/// How many disks are not listed.
+pub fn and_more(n: usize) -> String {
+    format!("And {n} more.")
+}
+
+/// How many changes can be saved each second.
+pub fn per_second(config: &SavedConfig) -> String {
+    let n_forces = config.order.n_forces_before_told().unwrap_or_default();
+    let saved = saved_per_second(config.together, config.takes, n_forces);
+    saved.map_or_else(|| "the disk sets no limit".to_owned(), grouped)
+}
+
+/// The closed forms of the figures that need luck, each with its name.
+pub fn closed_forms(config: &SavedConfig) -> [(&'static str, String); 5] {
+    let &SavedConfig { rate, every, checkpoint, mtbf, .. } = config;
+    let interval = checkpoint_interval(checkpoint, mtbf);
+    [
+        (PER_SECOND, per_second(config)),
+        (LOST_MEAN, fixed(lost_mean(rate, every), 1)),
+        (LOST_MAX, fixed(lost_max(rate, every), 1)),
+        (INTERVAL, interval.to_string()),
+        (COST, percent(checkpoint_cost(checkpoint, interval, mtbf))),
+    ]
+}
+
+/// A share with one decimal.
+pub fn percent(share: f64) -> String {
+    format!("{} %", fixed(share * 100.0, 1))
+}
+
+/// The outcome as lines of text, fit for a document; also what evidence is held against.
+pub fn report(config: &SavedConfig, cuts: &[Cut]) -> String {
+    let plan = config.plan();
+    let mut lines = vec![format!("Steps: {}", in_a_line(&plan.steps))];
+    if cuts.is_empty() {
+        lines.push(format!("{CALM}: {}", outcome(&mut std::iter::once(found_without_cut(&plan).fate))));
+    } else {
+        lines.extend(cuts.iter().map(|cut| line(&plan, cut)));
+        lines.push(total(&plan, cuts));
+        lines.extend(promises(&plan, cuts).map(|(name, broken)| {
+            let verdict = if broken.is_none() { "kept" } else { "broken" };
+            format!("{name}: {verdict}")
+        }));
+    }
+    lines.extend(closed_forms(config).map(|(name, value)| format!("{name}: {value}")));
+    lines.join("\n").replace('\u{a0}', " ")
+}
+
+/// Goals of challenges.
+pub fn goal_forces(n: u32) -> String {
+    format!("Forces to disk: at most {n}")
+}
+
+pub fn goal_does(name: &str) -> String {
+    format!("The program does “{name}”")
+}
+
+pub fn goal_leaves_out(name: &str) -> String {
+    format!("The program doesn’t “{name}”")
+}
+
+pub fn goal_per_second(n: u64) -> String {
+    format!("{PER_SECOND}: at least {}", grouped(n))
+}
+
+pub const GOAL_LOST: &str = "In at least one row, the change is saved, but gone";
+pub const GOAL_FORCED: &str = "The log is forced before “saved”, and every force works";
+
+pub fn goal_takes(value: &str) -> String {
+    format!("{TAKES_LABEL} {value}")
+}

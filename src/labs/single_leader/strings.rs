@@ -1,0 +1,191 @@
+//! The lab's labels and sentences.
+
+use faultline_model::ids::Endpoint;
+use faultline_model::protocols::single_leader::{Apply, Reads};
+use faultline_model::tick::Tick;
+use faultline_model::world::Routing;
+
+use super::logs::{Cell, Stage};
+use super::run::{Cost, Variant, compared, exact_write};
+use super::settings::LeaderConfig;
+use crate::lab_kit::sim::client_stats::Latencies;
+use crate::lab_kit::sim::{Experiment, strings};
+use crate::viz::strings::called;
+
+pub const STAGE: &str = "The cluster";
+pub const WRITE: &str = "Write x";
+pub const READ: &str = "Read x";
+
+pub const SIZES: &str = "Leader and followers";
+pub const FOLLOWERS_LABEL: &str = "Followers";
+pub const ACKS_LABEL: &str = "Followers that must confirm a write";
+
+pub const READING: &str = "Reading from followers";
+pub const READS_LABEL: &str = "Reads are answered by";
+pub const ASK_LABEL: &str = "Clients ask";
+pub const LAG_LABEL: &str = "Delay before a follower applies an entry";
+pub const LAG_HINT: &str = "10ms, 5ms..40ms (uniform), exp 10ms (exponential)";
+pub const APPLY_LABEL: &str = "Followers apply entries";
+
+pub const REPLACING: &str = "Replacing the leader";
+pub const FAILOVER_LABEL: &str = "Failover";
+pub const PING_LABEL: &str = "Followers ping the leader every";
+pub const TIMEOUT_LABEL: &str = "Followers suspect the leader after";
+pub const MAJORITY_LABEL: &str = "An election needs";
+pub const FENCING_LABEL: &str = "Fencing";
+pub const STANDBY_LABEL: &str = "New leader’s start-up time";
+pub const STANDBY_HINT: &str = "hot for a hot standby, or a time such as 60ms for a cold one";
+pub const SERVICE_LABEL: &str = "Leader’s work per write";
+
+pub const NETWORK: &str = "The network";
+pub const LATENCY_LABEL: &str = "Message latency";
+pub const LOSS_LABEL: &str = "Lost messages, in percent";
+pub const DUPLICATION_LABEL: &str = "Duplicated messages, in percent";
+
+pub const LOGS: &str = "The logs";
+pub const INDEX: &str = "Entry";
+pub const NO_ENTRY: &str = "The logs are still empty.";
+pub const LOGS_HINT: &str = "The logs at the time shown. “Stored” means that the server has the entry but does not show it to readers yet. “Confirmed” means that the client was told “done”.";
+
+pub const WHAT_STANDS: &str = "An entry can hold a statement, rows or bytes. Compare them in the lab on ";
+pub const REPLICATION_LOG: &str = "the replication log";
+
+pub const COSTS: &str = "What a failover costs";
+pub const COST_COLUMNS: [&str; 6] =
+    ["Setting", "Without a working leader", "Failovers", "Lost writes", "Writes without an answer", "Median write"];
+pub const COSTS_HINT: &str = "The same steps run with each setting. A leader works while it reaches the followers that must confirm a write. A lost write was confirmed, and a new leader went on without it. A write without an answer within 100 ms may still take effect. All these settings are active-passive: one server takes the writes. An active-active system has a leader as long as one server is up, but conflicts may lose writes.";
+pub const ACTIVE_ACTIVE: &str = "Run the same steps with several leaders, and with none";
+pub const NONE: &str = "none";
+
+pub fn reads(reads: Reads) -> &'static str {
+    match reads {
+        Reads::Any => "any server",
+        Reads::Leader => "the leader",
+        Reads::OwnFromLeader => "the leader, if the client has written the key",
+        Reads::WaitForVersion => "any server that has what the client saw",
+    }
+}
+
+pub fn ask(ask: Routing) -> &'static str {
+    match ask {
+        Routing::Own => "their own server",
+        Routing::Sticky => "their own server, until it fails",
+        Routing::Rotate => "one server after the other",
+    }
+}
+
+pub fn apply(apply: Apply) -> &'static str {
+    match apply {
+        Apply::InOrder => "in the order of the log",
+        Apply::PerKey => "in order for each key only",
+    }
+}
+
+pub fn failover(is_on: bool) -> &'static str {
+    if is_on { "the followers elect a new leader" } else { "off: A is always the leader" }
+}
+
+pub fn majority(is_on: bool) -> &'static str {
+    if is_on { "a majority of all servers" } else { "only the servers that it can reach" }
+}
+
+pub fn fencing(is_on: bool) -> &'static str {
+    if is_on { "on: an old leader is refused and steps down" } else { "off: an old leader continues to lead" }
+}
+
+/// What an acknowledgement says.
+pub fn acknowledged(config: &LeaderConfig) -> String {
+    let (acks, n) = (config.acks, config.followers);
+    let (name, promise) = match acks {
+        0 => ("Asynchronous", "the leader has it".to_owned()),
+        acks if acks == n => ("Synchronous to all", format!("the leader and {} have it", followers(n))),
+        acks => ("Semi-synchronous", format!("the leader and {acks} of {n} followers have it")),
+    };
+    let takes = exact_write(config).map(|span| format!(", after {} if nothing delays it", strings::span(span)));
+    format!("{name}: “done” means that {promise}{}.", takes.unwrap_or_default())
+}
+
+fn followers(n: u8) -> String {
+    if n == 1 { "its follower".to_owned() } else { format!("all {n} followers") }
+}
+
+/// How an entry stands: `term 1, stored, ✓ confirmed`.
+pub fn entry(cell: &Cell) -> String {
+    let stage = match cell.stage {
+        Stage::Applied => "applied",
+        Stage::Held => "stored",
+        Stage::Discarded => "✗ discarded",
+    };
+    let confirmed = if cell.is_told { ", ✓ confirmed" } else { "" };
+    format!("term {}, {stage}{confirmed}", cell.term)
+}
+
+pub fn variant(variant: Variant) -> &'static str {
+    match variant {
+        Variant::AsSet => "your settings",
+        Variant::Hot => "hot standby",
+        Variant::Cold => "cold standby (60 ms)",
+        Variant::Asynchronous => "asynchronous",
+        Variant::OneFollower => "one synchronous follower",
+        Variant::NoFailover => "no failover",
+    }
+}
+
+/// The median time to an answer.
+pub fn median(latencies: Option<Latencies>) -> String {
+    latencies.map_or(NONE.to_owned(), |latencies| strings::span(latencies.median))
+}
+
+/// The outcome as lines of text; what evidence is held against.
+pub fn report(config: &LeaderConfig, experiment: &Experiment) -> String {
+    let own = Cost::of(config, experiment, experiment.recording.end());
+    let mut lines =
+        vec![format!("Followers: {}, acknowledging {}", config.followers, config.acks), acknowledged(config)];
+    lines.extend(strings::outcome(experiment));
+    lines.push(format!("Failovers: {}", own.n_failovers));
+    lines.push(format!("Without a working leader: {}", strings::span(own.without_leader)));
+    lines.push(format!("Writes without an answer: {}", own.n_writes_unanswered));
+    lines.push(format!("Median write: {}", median(own.writes)));
+    lines.push("The same steps:".to_owned());
+    lines.extend(compared(config, experiment).into_iter().map(|(of, cost)| cost_line(of, &cost)));
+    lines.extend(strings::log(experiment));
+    lines.join("\n")
+}
+
+fn cost_line(of: Variant, cost: &Cost) -> String {
+    let Cost { n_failovers, n_writes_lost, n_writes_unanswered, .. } = cost;
+    format!(
+        "  {}: without a working leader {}, failovers {n_failovers}, writes lost {n_writes_lost}, without an answer \
+         {n_writes_unanswered}, median write {}",
+        variant(of),
+        strings::span(cost.without_leader),
+        median(cost.writes)
+    )
+}
+
+// What the conditions of challenges ask.
+
+/// Whether nothing is lost if one more replica crashes; `losing` names one that does lose something, and when.
+pub fn goal_any_crash(losing: Option<(u8, Tick)>) -> String {
+    let goal = "No write is lost if one more server crashes for good, whichever it is and whenever";
+    match losing {
+        Some((replica, at)) => {
+            format!(
+                "{goal} (now one is lost if {} crashes at {})",
+                called(Endpoint::Replica(replica)),
+                strings::span(at)
+            )
+        }
+        None => goal.to_owned(),
+    }
+}
+
+pub const GOAL_NOT_LEADER: &str = "Not all reads go to the leader";
+pub const GOAL_CRASHES: &str = "Crashes of a leader";
+pub const GOAL_WRITES: &str = "Writes done";
+pub const GOAL_READS: &str = "Reads answered";
+pub const GOAL_FAILOVERS: &str = "Failovers";
+pub const GOAL_UNANSWERED: &str = "Writes without an answer";
+pub const GOAL_WITHOUT: &str = "Without a working leader, in ms";
+pub const GOAL_WRITE_MS: &str = "Median write, in ms";
+pub const GOAL_READ_MS: &str = "Slowest read, in ms";

@@ -1,0 +1,155 @@
+//! What else could bring the service back: the same trouble with one cure at a time, ten runs each. And where pauses do
+//! help: a crowd that does not grow.
+
+use faultline_model::job::Job;
+use faultline_model::maths::interval::Mean;
+use faultline_model::maths::storm::telling_end;
+use faultline_model::requests::crowd::{Effort, Rest, update};
+use faultline_model::requests::{Breaker, Order, Pause, Recovery, ServiceJob, Settings};
+use faultline_model::tick::Tick;
+
+/// How many runs of each there are.
+const N_RUNS: u32 = 10;
+/// The longest run of the lab.
+const LONGEST: Tick = Tick(900 * Tick::SECOND.0);
+
+/// A change that may help.
+pub struct Cure {
+    pub name: &'static str,
+    change: fn(&mut Settings),
+}
+
+/// The changes, from what helps to what does not.
+pub const CURES: [Cure; 9] = [
+    Cure { name: "No cure", change: |_| {} },
+    Cure { name: "At most 100 requests wait", change: |of| of.queue_max = Some(100) },
+    Cure { name: "The newest request is next", change: |of| of.order = Order::NewestFirst },
+    Cure { name: "Skip requests that nobody waits for", change: |of| of.drops_expired = true },
+    Cure { name: "A circuit breaker (Polly)", change: |of| of.breaker = Some(Breaker::Polly) },
+    Cure { name: "No retries", change: |of| of.n_tries = 1 },
+    Cure { name: "5 retries for each 100 requests", change: |of| of.budget_percent = Some(5) },
+    Cure { name: "10 retries for each 100 requests", change: |of| of.budget_percent = Some(10) },
+    Cure { name: "Random pauses (jitter)", change: |of| of.pause = Pause::Jitter },
+];
+
+impl Cure {
+    /// These settings with this cure and no other, in a run that is long enough to tell its worth.
+    pub fn alone(&self, of: &Settings) -> Settings {
+        let mut settings = Settings {
+            pause: Pause::None,
+            budget_percent: None,
+            queue_max: None,
+            order: Order::OldestFirst,
+            drops_expired: false,
+            breaker: None,
+            ..*of
+        };
+        (self.change)(&mut settings);
+        Settings { end: telling_end(&settings).min(LONGEST), ..settings }
+    }
+}
+
+/// What the runs of a cure came to.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Tally {
+    pub settings: Settings,
+    pub n_runs: u32,
+    /// How many came back within the run, and after how many seconds in the mean.
+    pub n_back: u32,
+    pub after: Option<Mean>,
+}
+
+impl Tally {
+    /// For the best one first: how many runs stayed down, and how long the others took, in milliseconds.
+    pub fn rank(&self) -> (u32, u64) {
+        (self.n_runs - self.n_back, self.after.map_or(0, |mean| (mean.value * 1_000.0) as u64))
+    }
+}
+
+/// All cures being tried.
+pub struct Trials {
+    base: Settings,
+    tallies: Vec<Tally>,
+    /// Of the present cure: what each run came to, in seconds.
+    n_done: u32,
+    after_s: Vec<f64>,
+    run: Option<ServiceJob>,
+}
+
+impl Trials {
+    pub fn new(base: &Settings) -> Trials {
+        Trials { base: *base, tallies: Vec::new(), n_done: 0, after_s: Vec::new(), run: None }
+    }
+
+    fn settings(&self) -> Settings {
+        let seed = self.base.seed.wrapping_add(self.n_done.into());
+        CURES[self.tallies.len()].alone(&Settings { seed, ..self.base })
+    }
+}
+
+impl Job for Trials {
+    type Output = Vec<Tally>;
+
+    fn advance(&mut self, units: u32) -> Option<Vec<Tally>> {
+        let settings = self.settings();
+        let outcome = self.run.get_or_insert_with(|| ServiceJob::new(&settings)).advance(units)?;
+        self.run = None;
+        self.n_done += 1;
+        match outcome.recovery {
+            Recovery::NeverDown => self.after_s.push(0.0),
+            Recovery::After(after) => self.after_s.push(after.0 as f64 / 1e6),
+            Recovery::StillDown => {}
+        }
+        if self.n_done < N_RUNS {
+            return None;
+        }
+        let after_s = std::mem::take(&mut self.after_s);
+        let tally = Tally {
+            settings,
+            n_runs: std::mem::take(&mut self.n_done),
+            n_back: after_s.len() as u32,
+            after: Mean::of(after_s.into_iter()),
+        };
+        self.tallies.push(tally);
+        (self.tallies.len() == CURES.len()).then(|| std::mem::take(&mut self.tallies))
+    }
+
+    fn done_permille(&self) -> u16 {
+        let n_done = self.tallies.len() as u32 * N_RUNS + self.n_done;
+        (n_done * 1_000 / (CURES.len() as u32 * N_RUNS)) as u16
+    }
+}
+
+/// How many clients update a row at once.
+const N_CLIENTS: u16 = 100;
+
+/// For each kind of pause, how many writes a crowd sent and how many seconds it took, over [`N_RUNS`] runs.
+pub fn crowds() -> [(Rest, [Option<Mean>; 2]); 4] {
+    Rest::ALL.map(|rest| {
+        let efforts: Vec<Effort> = (0..N_RUNS).map(|seed| update(N_CLIENTS, rest, seed.into())).collect();
+        let mean = |of: fn(&Effort) -> f64| Mean::of(efforts.iter().map(of));
+        (rest, [mean(|effort| effort.n_writes.into()), mean(|effort| effort.until.0 as f64 / 1e6)])
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use faultline_model::job;
+
+    #[test]
+    fn a_short_queue_helps_every_time_and_pauses_never_do() {
+        // Whatever cure is chosen already is taken away first.
+        let tallies = job::run(Trials::new(&Settings { queue_max: Some(30), ..Settings::DEFAULT }));
+        let back = |name: &str| {
+            let at = CURES.iter().position(|cure| cure.name == name).expect("a cure");
+            tallies[at].n_back
+        };
+        let named = ["No cure", "At most 100 requests wait", "No retries", "Random pauses (jitter)"];
+        assert_eq!(named.map(back), [0, N_RUNS, N_RUNS, 0]);
+        // A budget brings the service back, if one waits for it.
+        let budget = CURES.iter().position(|cure| cure.name.starts_with("5 retries")).expect("a cure");
+        let [headline, more] = crate::labs::storm::strings::tally(&tallies[budget]);
+        assert!(tallies[budget].n_back == N_RUNS && more.contains("formula: 448"), "{headline}, {more}");
+    }
+}

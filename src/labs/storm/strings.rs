@@ -1,0 +1,419 @@
+//! The lab's labels and sentences.
+
+use faultline_model::maths::interval::Mean;
+use faultline_model::maths::service::Service;
+use faultline_model::maths::storm::{self, Closed};
+use faultline_model::requests::crowd::Rest;
+use faultline_model::requests::{
+    Breaker, EventKind, Order, Pause, Recovery, SLOT, ServiceOutcome, Settings, Slot, Trouble,
+};
+use faultline_model::tick::Tick;
+
+use super::mitigations::Tally;
+use super::view_model::Server;
+use crate::lab_kit::service_inputs::{Follows, headroom};
+use crate::ui::format::{fixed, grouped};
+use crate::viz::verdicts::{Standing, VerdictLine};
+
+pub const LOAD: &str = "People who ask, each second";
+pub const RANDOM: &str = "They come at random times";
+pub const TIMEOUT: &str = "They wait for an answer (time-out)";
+pub const TRIES: &str = "Tries, with the first one";
+pub const PAUSE: &str = "Pause before the next try";
+pub const BUDGET: &str = "Retries for each 100 first tries (retry budget)";
+pub const BUDGET_HINT: &str = "Nobody retries once the budget is used up.";
+pub const QUEUE: &str = "Requests that may wait";
+pub const ORDER: &str = "Who is next";
+pub const FORGET: &str = "Skip requests that nobody waits for";
+pub const BREAKER: &str = "Circuit breaker, with its defaults";
+pub const CAPACITY: &str = "Requests answered a second, at most";
+pub const SERVERS: &str = "Servers";
+pub const WORK: &str = "Work of a request";
+pub const VARY: &str = "Some requests are more work than others";
+pub const TROUBLE: &str = "What goes wrong";
+pub const LASTS: &str = "It lasts";
+pub const BEGINS: &str = "It begins after";
+pub const RUN: &str = "Length of the run";
+pub const SEED: &str = "Seed";
+
+pub const CALLERS: &str = "People who ask";
+pub const SERVICE: &str = "The service";
+pub const OUTAGE_TITLE: &str = "The trouble";
+pub const DOING: &str = "Working out the run …";
+pub const STOPPED: &str = "Stopped. You see the run before.";
+pub const STOP: &str = "Stop";
+pub const GO_ON: &str = "Go on";
+
+// In the picture.
+pub const PER_SECOND: &str = "Requests a second";
+pub const IN_TIME: &str = "answered in time";
+pub const OUTAGE: &str = "outage";
+pub const TROUBLED: &str = "trouble";
+pub const SENT: &str = "sent";
+pub const NOBODY: &str = "no answers";
+pub const WELL: &str = "all is well";
+pub const OPEN: &str = "breaker open";
+pub const HATCHED: &str = "Nobody waits for the hatched ones any more";
+
+pub const RESULTS_HEAD: [&str; 2] = ["Of this run", "Result"];
+pub const CURES: &str = "Other cures";
+pub const CURES_HINT: &str = "The same trouble with one cure at a time, the best one first. There are ten runs of each, which differ only in their luck. The time is a mean with its 95 % interval.";
+pub const CURES_HEAD: [&str; 2] = ["Cure", "Back after"];
+pub const CURES_DOING: &str = "Trying ten runs of each …";
+pub const NO_FORMULA: &str = "no formula";
+pub const TRY_IT: &str = "Try it";
+pub const CROWD: &str = "When do random pauses help?";
+pub const CROWD_HINT: &str = "They help a crowd that does not grow. Here 100 clients update the same row at the same moment, and each tries again until it has succeeded. In a retry storm new people keep coming, so pauses only delay the retries.";
+pub const CROWD_HEAD: [&str; 3] = ["Pause before the next try", "Writes sent", "Seconds until all are done"];
+
+pub fn pause(pause: Pause) -> &'static str {
+    match pause {
+        Pause::None => "none",
+        Pause::Doubling => "1 s, then twice as long each time",
+        Pause::Jitter => "the same, but random (jitter)",
+    }
+}
+
+pub fn rest(rest: Rest) -> &'static str {
+    match rest {
+        Rest::None => "none",
+        Rest::Doubling => "10 ms, then twice as long each time",
+        Rest::Jitter => "the same, but random (full jitter)",
+        Rest::Decorrelated => "random, up to 3 times the last one (decorrelated jitter)",
+    }
+}
+
+pub fn budget(percent: Option<u8>) -> &'static str {
+    match percent {
+        None => "no limit",
+        Some(0) => "0",
+        Some(5) => "5",
+        Some(10) => "10",
+        Some(20) => "20",
+        Some(50) => "50",
+        Some(_) => "100",
+    }
+}
+
+pub fn queue(max: Option<u32>) -> &'static str {
+    match max {
+        None => "any number",
+        Some(1) => "1 at most",
+        Some(10) => "10 at most",
+        Some(30) => "30 at most",
+        Some(100) => "100 at most",
+        Some(300) => "300 at most",
+        Some(1_000) => "1,000 at most",
+        Some(_) => "10,000 at most",
+    }
+}
+
+pub fn order(order: Order) -> &'static str {
+    match order {
+        Order::OldestFirst => "the oldest request",
+        Order::NewestFirst => "the newest request",
+    }
+}
+
+pub fn breaker(breaker: Option<Breaker>) -> &'static str {
+    match breaker {
+        None => "none",
+        Some(Breaker::Resilience4j) => "resilience4j",
+        Some(Breaker::Polly) => "Polly",
+        Some(Breaker::Hystrix) => "Hystrix",
+        Some(Breaker::Gobreaker) => "gobreaker",
+    }
+}
+
+pub fn trouble(trouble: Trouble) -> &'static str {
+    match trouble {
+        Trouble::Stopped => "The service stops, requests wait",
+        Trouble::Slow => "Everything takes twice as long",
+        Trouble::Shard => "One shard in ten fails",
+        Trouble::Down => "The service refuses everything",
+    }
+}
+
+/// A time as links and sliders have it: `10s`, `1.1s`.
+pub fn seconds(at: Tick) -> String {
+    let (whole, rest) = (at.0 / Tick::SECOND.0, at.0 % Tick::SECOND.0);
+    match rest {
+        0 => format!("{whole}s"),
+        _ => format!("{whole}.{}s", format!("{rest:06}").trim_end_matches('0')),
+    }
+}
+
+/// The same as people write it, to a tenth of a second: `10 s`.
+pub fn time(at: Tick) -> String {
+    seconds(Tick(at.0 / 100_000 * 100_000)).replace('s', "\u{a0}s")
+}
+
+fn percent(permille: u32) -> String {
+    format!("{}\u{a0}%", permille / 10)
+}
+
+fn times(permille: u32) -> String {
+    fixed(f64::from(permille) / 1_000.0, 2)
+}
+
+/// What stands below the server.
+pub fn server(server: Server, capacity_per_s: u32) -> String {
+    let caption = match server {
+        Server::Well => return format!("up to {} a second", grouped(capacity_per_s.into())),
+        Server::Wasting => "works for nobody",
+        Server::Troubled(Trouble::Stopped) => "down",
+        Server::Troubled(Trouble::Slow) => "half as fast",
+        Server::Troubled(Trouble::Shard) => "one shard fails",
+        Server::Troubled(Trouble::Down) => "refuses everybody",
+    };
+    caption.to_owned()
+}
+
+/// What a card stands for.
+pub fn unit(unit: u32) -> String {
+    if unit == 1 { "is 1 request".to_owned() } else { format!("is {} requests", grouped(unit.into())) }
+}
+
+/// How many more requests wait than are drawn.
+pub fn more(n: u32) -> String {
+    format!("and {} more", grouped(n.into()))
+}
+
+/// The picture at a moment, in sentences.
+pub fn moment(settings: &Settings, server: Server, slot: &Slot, [sent, answered]: [u32; 2]) -> String {
+    let stale = slot.n_waiting - slot.n_alive;
+    format!(
+        "The service {}. Each second {} people ask, {} requests are sent and {} are answered in time. {} requests wait, \
+         and nobody waits for {} of them any more.",
+        match server {
+            Server::Well => "works",
+            Server::Wasting => "works for nobody",
+            Server::Troubled(Trouble::Stopped) => "is down",
+            Server::Troubled(Trouble::Slow) => "is half as fast",
+            Server::Troubled(Trouble::Shard) => "works, but one shard fails",
+            Server::Troubled(Trouble::Down) => "refuses everybody",
+        },
+        grouped(settings.asked_per_s.into()),
+        grouped(sent.into()),
+        grouped(answered.into()),
+        grouped(slot.n_waiting.into()),
+        grouped(stale.into())
+    )
+}
+
+// --- Somebody's own numbers
+
+/// A service with the servers and the callers of a run, and so much work for each request.
+pub fn service(settings: &Settings, work: Tick) -> Service {
+    Service {
+        load: settings.asked_per_s,
+        servers: settings.n_servers.into(),
+        work,
+        timeout: settings.timeout,
+        tries: settings.n_tries,
+        hits_percent: 0,
+        database: settings.asked_per_s,
+    }
+}
+
+/// What the servers can do, and what they get while everybody tries again.
+pub fn follows(settings: &Settings, work: Tick) -> Follows {
+    let service = service(settings, work);
+    let figure = format!("The servers can answer {} a second.", grouped(service.capacity()));
+    if !service.holds() {
+        return Follows { figure, is_bad: true, rest: headroom(&service) };
+    }
+    let sent = fixed(storm::load_in_storm(settings), 0).parse().unwrap_or_default();
+    Follows { figure, is_bad: false, rest: format!("While all requests fail, they get {}.", grouped(sent)) }
+}
+
+// --- Verdicts and the report
+
+/// The most work for nobody or needlessly stopped calls, and the most tries for a caller, that count as little. In
+/// thousandths.
+const WASTE_MAX: u32 = 100;
+const LOAD_MAX: u32 = 1_200;
+/// A service that is back so soon has come back with the end of the trouble.
+pub const SOON: Tick = Tick(5_000_000);
+
+/// When the service was back.
+fn recovered(recovery: Recovery) -> String {
+    match recovery {
+        Recovery::NeverDown => "it was never down for long".to_owned(),
+        Recovery::After(Tick::ZERO) => "as soon as the trouble was over".to_owned(),
+        Recovery::After(after) => format!("{} after the trouble", time(after)),
+        Recovery::StillDown => "not within the run".to_owned(),
+    }
+}
+
+/// What the run promised, broken promises first.
+pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLine> {
+    let (wasted, load) = (outcome.wasted_permille(), outcome.load_permille());
+    let is_back = match outcome.recovery {
+        Recovery::NeverDown => true,
+        Recovery::After(after) => after <= SOON,
+        Recovery::StillDown => false,
+    };
+    let end = settings.trouble_end();
+    let line = |name: &str, is_kept: bool, sentence: String| VerdictLine {
+        name: name.to_owned(),
+        standing: if is_kept { Standing::Kept } else { Standing::Broken },
+        sentence,
+        show_at: (!is_kept && end < settings.end).then_some(end),
+    };
+    let stopped = stopped_permille(settings, outcome);
+    let mut lines = vec![
+        line(
+            "When the trouble ends, people get answers again",
+            is_back,
+            format!("Recovered: {}.", recovered(outcome.recovery)),
+        ),
+        line(
+            "The service works only for people who wait",
+            wasted <= WASTE_MAX,
+            format!("{} of its work was for people who had given up.", percent(wasted)),
+        ),
+        line(
+            "Retries add little load",
+            load <= LOAD_MAX,
+            format!("People sent {} requests for each one that they wanted answered.", times(load)),
+        ),
+    ];
+    if end >= settings.end && is_back {
+        lines[0].standing = Standing::NotTested;
+    }
+    if settings.breaker.is_some() {
+        lines.push(line(
+            "The circuit breaker stops only calls that would fail",
+            stopped <= WASTE_MAX,
+            format!("It stopped {} of all calls while the service worked.", percent(stopped)),
+        ));
+    }
+    lines.sort_by_key(|line| line.standing != Standing::Broken);
+    lines
+}
+
+/// Of a thousand calls, how many the breaker stopped while the service worked, at least in part.
+fn stopped_permille(settings: &Settings, outcome: &ServiceOutcome) -> u32 {
+    let is_down = |at: usize| {
+        let at = Tick(at as u64 * SLOT.0);
+        let is_troubled = at >= settings.trouble_at && at < settings.trouble_end();
+        is_troubled && matches!(settings.trouble, Trouble::Stopped | Trouble::Down)
+    };
+    let slots = outcome.slots.iter().enumerate().filter(|(at, _)| !is_down(*at));
+    let stopped: u64 = slots.map(|(_, slot)| u64::from(slot.n_cut_off)).sum();
+    (stopped * 1_000 / outcome.sum(|slot| slot.n_asked).max(1)) as u32
+}
+
+/// The results of a run: a name, and what it came to.
+pub fn results(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[String; 2]> {
+    let sum = |count| grouped(outcome.sum(count));
+    let mut opened = outcome.events.iter().filter(|event| event.what == EventKind::Opened);
+    let first = opened.next().map(|event| event.at);
+    let breaker = match (settings.breaker, first) {
+        (None, _) => "there is none".to_owned(),
+        (Some(_), None) => "never opened".to_owned(),
+        (Some(_), Some(first)) => {
+            format!("first opened at {}; opened {} times in all", time(first), opened.count() + 1)
+        }
+    };
+    let all = [
+        ("Recovered", recovered(outcome.recovery)),
+        ("People who asked", sum(|slot| slot.n_asked)),
+        ("Requests answered in time", sum(|slot| slot.n_answered)),
+        ("People who got no answer", sum(|slot| slot.n_failed)),
+        ("Work for nobody", percent(outcome.wasted_permille())),
+        ("Load multiplied by", times(outcome.load_permille())),
+        ("Requests refused by the service", sum(|slot| slot.n_refused)),
+        ("Requests stopped by the circuit breaker", sum(|slot| slot.n_cut_off)),
+        ("Circuit breaker", breaker),
+        ("Closed form, recovered", closed(settings)),
+        (
+            "Closed form, shortest outage that starts a storm",
+            format!("{} s", fixed(storm::tipping_outage(settings).0 as f64 / 1e6, 2)),
+        ),
+    ];
+    all.map(|(name, result)| [name.to_owned(), result]).into()
+}
+
+/// What the formula says of the recovery.
+pub fn closed(settings: &Settings) -> String {
+    match storm::closed(settings) {
+        None => NO_FORMULA.to_owned(),
+        Some(Closed::Harmless) => "the outage is too short".to_owned(),
+        Some(Closed::Back(after)) => format!("{} s", fixed(after.0 as f64 / 1e6, 0)),
+        Some(Closed::Never) => "never".to_owned(),
+    }
+}
+
+/// The outcome as lines of text; what evidence is held against.
+pub fn report(settings: &Settings, outcome: &ServiceOutcome) -> String {
+    let results = results(settings, outcome).into_iter().map(|[name, result]| format!("{name}: {result}"));
+    let events = outcome.events.iter().map(|event| format!("{}: {}", time(event.at), event.what));
+    // Authors write plain spaces.
+    results.chain(events).collect::<Vec<_>>().join("\n").replace('\u{a0}', " ")
+}
+
+/// How soon the service is back with a cure, and how sure that is.
+pub fn tally(tally: &Tally) -> [String; 2] {
+    let watched = Tick(tally.settings.end.0.saturating_sub(tally.settings.trouble_end().0));
+    let (formula, n_back) = (storm::closed(&tally.settings), tally.n_back);
+    let [back, luck] = match tally.after {
+        _ if n_back == 0 && formula == Some(Closed::Never) => ["never".to_owned(), String::new()],
+        _ if n_back == 0 => [format!("not within {}", time(watched)), String::new()],
+        Some(mean) if mean.value < 0.5 => ["at once".to_owned(), String::new()],
+        Some(mean) => [format!("{} s", fixed(mean.value, 0)), format!("± {} s", fixed(mean.half, 0))],
+        None => ["once".to_owned(), String::new()],
+    };
+    let some = (n_back > 0 && n_back < tally.n_runs).then(|| format!("in {n_back} of {} runs", tally.n_runs));
+    let formula = match formula {
+        Some(Closed::Back(after)) => Some(format!("formula: {} s", fixed(after.0 as f64 / 1e6, 0))),
+        _ => None,
+    };
+    let rest: Vec<String> = [Some(luck).filter(|luck| !luck.is_empty()), some, formula].into_iter().flatten().collect();
+    [back, rest.join(", ")].map(|text| text.replace(" s", "\u{a0}s"))
+}
+
+/// The cells of a row that says what a crowd needed.
+pub fn efforts([writes, seconds]: [Option<Mean>; 2]) -> Vec<String> {
+    vec![mean(writes, 0), mean(seconds, 1)]
+}
+
+fn mean(mean: Option<Mean>, decimals: u32) -> String {
+    match mean {
+        Some(mean) => format!("{} ± {}", fixed(mean.value, decimals), fixed(mean.half, decimals)),
+        None => "one run only".to_owned(),
+    }
+}
+
+// --- What the conditions of challenges ask
+
+pub fn goal_back(max: &str, now: Recovery) -> String {
+    format!("People get answers again at most {max} s after the trouble (now {})", recovered(now))
+}
+
+pub fn goal_refused(max: &str, now: u64) -> String {
+    format!("At most {max} requests are refused (now {})", grouped(now))
+}
+
+pub fn goal_load(min: &str) -> String {
+    format!("At least {min} people ask each second")
+}
+
+pub fn goal_tries(min: &str) -> String {
+    format!("Everybody has at least {min} tries")
+}
+
+pub fn goal_lasts(max: &str, now: Tick) -> String {
+    format!("The trouble lasts at most {max} s (now {})", time(now))
+}
+
+pub const GOAL_DOWN: &str = "The service is still down at the end";
+
+pub fn goal_stopped(min: &str) -> String {
+    format!("The service stops for at least {min} s")
+}
+
+pub fn goal_capacity(max: &str) -> String {
+    format!("The service answers at most {max} requests a second")
+}

@@ -1,0 +1,216 @@
+//! The picture of a run as SVG. Between two renderings only the playhead, the part of the chart that it has reached and
+//! the requests on their way are moved.
+
+use std::rc::Rc;
+
+use faultline_model::requests::{ServiceOutcome, Settings, Trouble};
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::strings;
+use super::view_model::{Curves, Layout, Moment, Server, TALL, WIDE, curves, moment};
+use crate::viz::avatar::ana;
+use crate::viz::playback::Playhead;
+use crate::viz::playback::reveal::{moved, reached, set};
+use crate::viz::primitives::{machine_of_lines, squares, text};
+
+/// What is drawn of a run, wherever its playhead is.
+pub struct Drawing {
+    settings: Settings,
+    outcome: Rc<ServiceOutcome>,
+    layout: &'static Layout,
+    curves: Curves,
+}
+
+impl Drawing {
+    pub fn new(settings: &Settings, outcome: &Rc<ServiceOutcome>, is_narrow: bool) -> Drawing {
+        let layout = if is_narrow { &TALL } else { &WIDE };
+        let curves = curves(settings, outcome, layout);
+        Drawing { settings: *settings, outcome: outcome.clone(), layout, curves }
+    }
+
+    /// The picture at a moment. A playhead moves it on.
+    pub fn at(&self, at: Tick, playhead: Option<&Playhead>) -> Html {
+        let Drawing { settings, outcome, layout, .. } = self;
+        let moment = moment(settings, outcome, at, layout);
+        let flow = NodeRef::default();
+        if let Some(playhead) = playhead {
+            follow(playhead, &flow, moment.road[1]);
+        }
+        html! {
+            <svg class="people-picture storm-picture" role="img" aria-label={moment.description.clone()}
+                viewBox={format!("0 0 {} {}", layout.width, layout.height)}>
+                { self.way(&moment, come(at, moment.road[1]), flow) }
+                { self.queue(&moment) }
+                { self.server(&moment) }
+                { ana(self.layout.is_tall, moment.mood, moment.says.map(AttrValue::from)) }
+                { self.chart(at, playhead) }
+            </svg>
+        }
+    }
+
+    /// The cable with the requests on their way.
+    fn way(&self, moment: &Moment, come: i32, flow: NodeRef) -> Html {
+        let Layout { port, top, rows, pitch, card, is_tall, server, .. } = *self.layout;
+        let [end, gap] = moment.road;
+        let middle = top + rows * pitch / 2;
+        let reaches = moment.cards.is_empty() && is_tall;
+        let cable = match (is_tall, reaches) {
+            (false, _) => format!("M{port} {middle}H{}", server[0] - server[2] / 2),
+            (true, true) => format!("M{port} 104V{middle}H{end}V{}", server[1] + server[3] / 2),
+            (true, false) => format!("M{port} 104V{middle}H{end}"),
+        };
+        let length = (end - port).max(1);
+        let mut cards = (-1..length / gap + 1).map(|nth| [nth * gap, 1]);
+        let (height, view) = (card + 2, format!("0 0 {length} {}", card + 2));
+        html! {
+            <g>
+                <path class="cable" d={cable} />
+                <svg x={port.to_string()} y={(middle - height / 2).to_string()} width={length.to_string()}
+                    height={height.to_string()} viewBox={view}>
+                    <path ref={flow} class="fresh" d={squares(&mut cards, card)} transform={moved(come, 0)} />
+                </svg>
+            </g>
+        }
+    }
+
+    /// Who waits: solid while somebody waits for the answer, hatched afterwards.
+    fn queue(&self, moment: &Moment) -> Html {
+        let Layout { card, is_tall, .. } = *self.layout;
+        let of = |is_stale: bool| {
+            let cards = moment.cards.iter().filter(move |(_, _, stale)| *stale == is_stale);
+            cards.map(|(x, y, _)| corner([*x, *y], card)).collect::<Vec<_>>()
+        };
+        let (fresh, stale) = (of(false), of(true));
+        let (key, unit_x, small) = if is_tall { ([102, 93], 115, 14) } else { ([236, 26], 254, 16) };
+        let (note_at, note) = if is_tall { ([16, 269], 15) } else { ([228, 298], 18) };
+        let says_hatched = if stale.len() > 14 { strings::HATCHED } else { "" };
+        let more = if moment.n_more > 0 { strings::more(moment.n_more) } else { String::new() };
+        let more_at = if is_tall { [374, 288] } else { [682, 32] };
+        html! {
+            <g>
+                <path class="stale" d={squares(&mut stale.iter().copied(), card)} />
+                <path class="hatch" d={hatches(&stale, card)} />
+                <path class="fresh" d={squares(&mut fresh.into_iter(), card)} />
+                <path class="fresh" d={squares(&mut std::iter::once(corner(key, card)), card)} />
+                { text("start soft", [unit_x, key[1] + 6], small, strings::unit(moment.unit)) }
+                { text("end soft", more_at, small, more) }
+                { text("start bad", note_at, note, says_hatched) }
+            </g>
+        }
+    }
+
+    fn server(&self, moment: &Moment) -> Html {
+        let Layout { server: [x, y, width, height], is_tall, .. } = *self.layout;
+        let is_down = matches!(moment.server, Server::Troubled(Trouble::Stopped | Trouble::Down));
+        let (busy, name, size) =
+            if is_tall { ([x + 20, y], [x - 24, y + 8], 34) } else { ([x, y + 16], [x, y - 28], 50) };
+        let busy_corner = corner(busy, size);
+        let (work, class) =
+            if moment.server == Server::Wasting { (vec![busy_corner], "stale") } else { (Vec::new(), "fresh") };
+        let shown = (!is_down).then_some(busy_corner);
+        let crack = format!("{} scale({})", moved(busy[0], busy[1]), if is_tall { "0.9" } else { "1.5" });
+        let is_well = moment.server == Server::Well;
+        let (over, below, name_size, size_below) = if is_tall { (3, 19, 24, 14) } else { (4, 27, 27, 18) };
+        let caption = strings::server(moment.server, self.settings.capacity_per_s);
+        html! {
+            <>
+                <g class={if is_down { "server down" } else { "server" }}>
+                    { machine_of_lines([x, y], [width, height], over) }
+                    { text("name", name, name_size, "A") }
+                    { text(if is_well { "soft" } else { "bad" }, [x, y + height / 2 + below], size_below, caption) }
+                </g>
+                <path {class} d={squares(&mut shown.into_iter(), size)} />
+                <path class="hatch" d={hatches(&work, size)} />
+                if is_down {
+                    <g class="crack" transform={crack}>
+                        <path class="gap" d="M3-20-6-5 6 4-3 20" /><path d="M3-20-6-5 6 4-3 20" />
+                    </g>
+                } else {
+                    <g></g>
+                }
+            </>
+        }
+    }
+
+    fn chart(&self, at: Tick, playhead: Option<&Playhead>) -> Html {
+        let Layout { chart: [left, right, top, bottom], is_tall, .. } = *self.layout;
+        let Curves { levels, times, asked_y, .. } = &self.curves;
+        let size = if is_tall { 13 } else { 16 };
+        let [lines, now] = reached(playhead, [at, self.settings.end], self.layout.chart, self.lines(size));
+        let level = |(value, y): &(String, i32)| {
+            html! { <key={*y}>{ text("end soft", [left - 8, y + 5], size, value.clone()) }</> }
+        };
+        let time = |(time, x): &(String, i32)| {
+            html! { <key={*x}>{ text("soft", [*x, bottom + 26], size, time.clone()) }</> }
+        };
+        let title = if is_tall { "" } else { strings::PER_SECOND };
+        html! {
+            <g class="over-time">
+                { text("start soft", [left, top - 16], size, title) }
+                <path class="asked" d={format!("M{left} {asked_y}H{right}")} />
+                <path class="axis" d={format!("M{left} {bottom}H{right}")} />
+                { lines }
+                { for levels.iter().map(level) }
+                { for times.iter().map(time) }
+                { now }
+            </g>
+        }
+    }
+
+    fn lines(&self, size: i32) -> Html {
+        let Layout { chart: [.., bottom], .. } = *self.layout;
+        let Curves { answered_area, missing, sent, answered, trouble, open, notes, .. } = &self.curves;
+        let spans = |spans: &[[i32; 2]], y: i32| -> String {
+            spans.iter().map(|[from, to]| format!("M{from} {y}H{to}")).collect()
+        };
+        let note = |(at, (label, x, y, is_bad)): (usize, &(&'static str, i32, i32, bool))| {
+            html! { <key={at}>{ text(if *is_bad { "bad halo" } else { "halo" }, [*x, *y], size, *label) }</> }
+        };
+        html! {
+            <>
+                <path class="good-area" d={answered_area.clone()} />
+                <path class="missing" d={missing.clone()} />
+                <path class="sent" d={sent.clone()} />
+                <path class="answered" d={answered.clone()} />
+                <path class="trouble" d={spans(trouble.as_slice(), bottom + 5)} />
+                <path class="breaker-open" d={spans(open, bottom + 12)} />
+                { for notes.iter().enumerate().map(note) }
+            </>
+        }
+    }
+}
+
+/// Moves the requests on their way with every frame.
+fn follow(playhead: &Playhead, flow: &NodeRef, gap: i32) {
+    let flow = flow.clone();
+    playhead.watch(move |at, is_still| {
+        if !is_still {
+            set(&flow, "transform", &moved(come(at, gap), 0));
+        }
+    });
+}
+
+/// How far the requests on their way have come at a moment, which repeats after the gap between two of them.
+fn come(at: Tick, gap: i32) -> i32 {
+    (at.0 / 1_000 * 40 / 1_000 % gap.max(1) as u64) as i32
+}
+
+/// The upper left corner of a square around a place.
+fn corner(middle: [i32; 2], size: i32) -> [i32; 2] {
+    middle.map(|place| place - size / 2)
+}
+
+/// Strokes across squares.
+fn hatches(corners: &[[i32; 2]], size: i32) -> String {
+    let part = size / 3;
+    let strokes = corners.iter().map(|[left, top]| {
+        let bottom = top + size;
+        format!(
+            "M{left} {}l{part}-{part}M{left} {bottom}l{size}-{size}M{} {bottom}l{part}-{part}",
+            bottom - size + part,
+            left + size - part
+        )
+    });
+    strokes.collect()
+}

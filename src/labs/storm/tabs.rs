@@ -1,0 +1,133 @@
+//! What is fetched once the picture stands: the verdicts, and all that the lab offers below.
+
+use std::rc::Rc;
+
+use faultline_model::requests::{ServiceOutcome, Settings};
+use yew::prelude::*;
+
+use super::challenge::condition;
+use super::mitigations::{CURES, Trials, crowds};
+use super::settings::StormConfig;
+use super::strings;
+use crate::lab_kit::challenges::challenges;
+use crate::lab_kit::controls::fields;
+use crate::lab_kit::session::Session;
+use crate::lab_kit::tabs::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
+use crate::lab_kit::timeline_page::{FilmVisit, LOG, RESULTS, SETTINGS};
+use crate::platform::jobs::{self, use_work};
+use crate::ui::table::{Row, head, row, table};
+use crate::ui::widgets::{button, hint, once_running, panel};
+use crate::viz::verdicts::folded_verdicts;
+
+/// The drawer that the story leads to.
+pub const CURES_DRAWER: &str = "drawer-cures";
+
+const WORK: jobs::Words =
+    jobs::Words { doing: strings::CURES_DOING, stopped: strings::STOPPED, stop: strings::STOP, go_on: strings::GO_ON };
+
+/// A run.
+#[derive(Clone)]
+pub struct StormRun {
+    pub session: Session<StormConfig>,
+    /// What it is the run of. The session may have gone on since.
+    pub settings: Settings,
+    pub outcome: Rc<ServiceOutcome>,
+}
+
+/// What the parts below and beside the picture are made from.
+pub type StormVisit = FilmVisit<StormRun>;
+
+/// What the run promised, in a line that unfolds.
+pub fn promises(of: &StormVisit) -> Html {
+    of.still(|StormVisit { run, stage }| {
+        folded_verdicts(&strings::verdicts(&run.settings, &run.outcome), &stage.playhead)
+    })
+}
+
+static PANELS: Panels<StormVisit> = Panels {
+    drawers: &[
+        drawer(CURES_DRAWER, strings::CURES, cures),
+        challenges_drawer(marked),
+        drawer("drawer-results", RESULTS, results),
+        drawer("drawer-log", LOG, |of| of.stage.log(strings::time)),
+        drawer(SETTINGS_DRAWER, SETTINGS, |of| once_running(|| settings(&of.run.session))),
+    ],
+    report: |of| strings::report(&of.run.settings, &of.run.outcome),
+};
+
+/// All that the lab offers.
+pub fn drawers(of: &StormVisit) -> Html {
+    of.drawers(&PANELS)
+}
+
+fn cures(StormVisit { run, stage }: &StormVisit) -> Html {
+    let is_open = stage.frame.has_open(CURES_DRAWER);
+    once_running(|| html! { <Cures session={run.session.clone()} base={run.settings} {is_open} /> })
+}
+
+fn marked(StormVisit { run, .. }: &StormVisit) -> Html {
+    challenges(super::LAB.id, |name, value| condition(name, value, &run.settings, &run.outcome))
+}
+
+fn results(StormVisit { run, .. }: &StormVisit) -> Html {
+    let rows = strings::results(&run.settings, &run.outcome).into_iter().map(|[name, result]| row(name, vec![result]));
+    panel("results", RESULTS, vec![table(RESULTS, &head(&strings::RESULTS_HEAD), rows.collect())])
+}
+
+fn settings(session: &Session<StormConfig>) -> Html {
+    let all = |keys: &[&str]| vec![fields(session, "", keys)];
+    // What the servers can do follows from the work of a request, if that was said.
+    let capacity = if session.config.work.is_some() { "work" } else { "capacity" };
+    let callers = all(&["timeout", "tries", "pause", "budget", "breaker", "random"]);
+    html! {
+        <div class="panels">
+            { panel("callers", strings::CALLERS, callers) }
+            <div class="column">
+                { panel("trouble-settings", strings::OUTAGE_TITLE, all(&["trouble", "for", "from", "run", "seed"])) }
+                { panel("service", strings::SERVICE, all(&[capacity, "servers", "order", "forget", "vary"])) }
+            </div>
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct CuresProps {
+    session: Session<StormConfig>,
+    base: Settings,
+    /// The runs are made once somebody looks.
+    is_open: bool,
+}
+
+/// What else could bring the service back.
+#[component]
+fn Cures(CuresProps { session, base, is_open }: &CuresProps) -> Html {
+    let work = use_work((*base, *is_open), || is_open.then(|| Trials::new(base)));
+    let crowd = use_memo(*is_open, |is_open| crowd(*is_open));
+    let row = |(cure, tally): (&'static super::mitigations::Cure, &super::mitigations::Tally)| {
+        let session = session.clone();
+        let on_try = Callback::from(move |_| {
+            session.change(false, |config| (config.run, config.at) = (cure.alone(&config.run), None));
+        });
+        let name = html! { <>{ cure.name }{ " " }{ button(strings::TRY_IT, on_try) }</> };
+        let [back, more] = strings::tally(tally);
+        let back = html! { <><strong>{ back }</strong>{ " " }<span class="soft">{ more }</span></> };
+        Row { class: "", name, cells: vec![back] }
+    };
+    let mut tried: Vec<_> = work.output.iter().flat_map(|tallies| CURES.iter().zip(tallies.iter())).collect();
+    tried.sort_by_key(|(_, tally)| tally.rank());
+    let rows = tried.into_iter().map(row).collect();
+    let parts = vec![
+        hint(strings::CURES_HINT),
+        jobs::bar(&work.progress, &WORK),
+        table(strings::CURES, &head(&strings::CURES_HEAD), rows),
+    ];
+    html! { <>{ panel("cures", strings::CURES, parts) }{ (*crowd).clone() }</> }
+}
+
+/// What pauses do for clients who all come at once, and are not followed by others; without its runs at first.
+fn crowd(is_run: bool) -> Html {
+    let found = is_run.then(crowds).into_iter().flatten();
+    let rows = found.map(|(rest, means)| row(strings::rest(rest), strings::efforts(means)));
+    let parts = vec![hint(strings::CROWD_HINT), table(strings::CROWD, &head(&strings::CROWD_HEAD), rows.collect())];
+    panel("crowd", strings::CROWD, parts)
+}

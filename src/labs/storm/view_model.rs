@@ -1,0 +1,355 @@
+//! What is drawn of a run: who asks, the queue and the server at a moment, and the requests over time. Pure.
+//!
+//! A card stands for a round number of requests. It is hatched once nobody waits for them any more. The chart holds the
+//! whole run; the page shows as much of it as the playhead has reached.
+
+use faultline_model::requests::{EventKind, Recovery, SLOT, SLOTS_IN_SECOND, ServiceOutcome, Settings, Slot, Trouble};
+use faultline_model::tick::Tick;
+
+use super::strings;
+use crate::viz::avatar::Mood;
+use crate::viz::playback::reveal::x_of;
+
+/// Where things stand, for a wide page and for a phone. Lengths are units of the drawing.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Layout {
+    pub width: i32,
+    pub height: i32,
+    /// How far apart cards are, how large they are, and how many fit beside and below each other.
+    pub pitch: i32,
+    pub card: i32,
+    pub columns: i32,
+    pub rows: i32,
+    /// The middle of the card that is next, and the height of the queue's top.
+    pub head: i32,
+    pub top: i32,
+    /// Where the cable leaves Ana.
+    pub port: i32,
+    /// The server: its middle and its size.
+    pub server: [i32; 4],
+    /// The chart: left, right, top, bottom.
+    pub chart: [i32; 4],
+    pub is_tall: bool,
+}
+
+pub const WIDE: Layout = Layout {
+    width: 900,
+    height: 548,
+    pitch: 27,
+    card: 21,
+    columns: 17,
+    rows: 8,
+    head: 672,
+    top: 56,
+    port: 160,
+    server: [790, 154, 150, 128],
+    chart: [104, 868, 342, 512],
+    is_tall: false,
+};
+
+pub const TALL: Layout = Layout {
+    width: 390,
+    height: 436,
+    pitch: 19,
+    card: 14,
+    columns: 19,
+    rows: 7,
+    head: 365,
+    top: 118,
+    port: 42,
+    server: [324, 52, 96, 62],
+    chart: [76, 372, 300, 400],
+    is_tall: true,
+};
+
+/// What the servers do.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Server {
+    Well,
+    /// Something is wrong with them.
+    Troubled(Trouble),
+    /// They work for people who have given up.
+    Wasting,
+}
+
+/// A moment of a run.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Moment {
+    /// The middle of each card of the queue, and whether nobody waits for its requests.
+    pub cards: Vec<(i32, i32, bool)>,
+    /// How many requests a card stands for, and how many more wait than there is room for.
+    pub unit: u32,
+    pub n_more: u32,
+    /// Requests on their way: where their cable ends, and how far apart they are.
+    pub road: [i32; 2],
+    pub server: Server,
+    pub mood: Mood,
+    /// What Ana says, and what she does then.
+    pub says: [&'static str; 2],
+    /// All of it in a sentence.
+    pub description: String,
+}
+
+/// The sum of a count over the second around a moment.
+fn around(outcome: &ServiceOutcome, at: Tick, count: fn(&Slot) -> u32) -> u32 {
+    let slot = (at.0 / SLOT.0) as usize;
+    let from = slot.saturating_sub(SLOTS_IN_SECOND);
+    outcome.slots.iter().take(slot.max(1)).skip(from).map(count).sum()
+}
+
+/// What is wrong with the servers at a moment.
+fn trouble(settings: &Settings, at: Tick) -> Option<Trouble> {
+    (at >= settings.trouble_at && at < settings.trouble_end()).then_some(settings.trouble)
+}
+
+/// The greatest power of ten that is at most so many.
+fn round_part(n: u32) -> u32 {
+    10_u32.pow(n.max(1).ilog10())
+}
+
+/// The run at a moment.
+pub fn moment(settings: &Settings, outcome: &ServiceOutcome, at: Tick, layout: &Layout) -> Moment {
+    let slot = outcome.slots.get((at.0 / SLOT.0) as usize).or(outcome.slots.last()).copied().unwrap_or_default();
+    let sum = |count: fn(&Slot) -> u32| around(outcome, at, count);
+    let (sent, answered) = (sum(|slot| slot.n_sent), sum(|slot| slot.n_answered));
+    let refused = sum(|slot| slot.n_refused + slot.n_cut_off);
+    let unit = round_part(settings.asked_per_s);
+    let n_cards = slot.n_waiting.div_ceil(unit) as i32;
+    let n_drawn = n_cards.min(layout.columns * layout.rows);
+    let n_fresh = (slot.n_alive.div_ceil(unit) as i32).min(n_drawn);
+    let wasted = sum(|slot| slot.wasted.0 as u32);
+    let server = match trouble(settings, at) {
+        Some(trouble) => Server::Troubled(trouble),
+        None if wasted * 2 > sum(|slot| slot.worked.0 as u32) => Server::Wasting,
+        None => Server::Well,
+    };
+    let is_first = at < settings.trouble_at + settings.timeout && at >= settings.trouble_at;
+    let (mood, says) = match () {
+        () if sent == 0 && refused == 0 => (Mood::Calm, ["Hello?", ""]),
+        () if answered * 2 > sum(|slot| slot.n_asked) => (Mood::Good, ["Answered", ""]),
+        () if refused * 2 > sent => (Mood::Bad, ["Refused", "at once"]),
+        () if is_first => (Mood::Calm, ["Hello?", ""]),
+        () if settings.n_tries > 1 => (Mood::Bad, ["No answer", "asks again"]),
+        () => (Mood::Bad, ["No answer", "gives up"]),
+    };
+    Moment {
+        cards: (0..n_drawn).map(|nth| card(nth, n_drawn, n_fresh, layout)).collect(),
+        unit,
+        n_more: slot.n_waiting.saturating_sub(n_drawn as u32 * unit),
+        road: road(settings, n_drawn, sent, layout),
+        server,
+        mood,
+        says,
+        description: strings::moment(settings, server, &slot, [sent, answered]),
+    }
+}
+
+/// The place of a card: the next one stands beside the server. The newest come last, and are not hatched.
+fn card(nth: i32, n: i32, n_fresh: i32, layout: &Layout) -> (i32, i32, bool) {
+    let Layout { pitch, rows, head, top, .. } = *layout;
+    let y = match n {
+        ..=3 => top + rows * pitch / 2 + [0, -1, 1][nth as usize] * pitch,
+        _ => top + nth % rows * pitch + pitch / 2,
+    };
+    (head - nth / rows * pitch, y, nth < n - n_fresh)
+}
+
+/// The requests on their way stand closer together when more are sent than people ask.
+fn road(settings: &Settings, n_cards: i32, sent: u32, layout: &Layout) -> [i32; 2] {
+    let Layout { pitch, rows, head, port, server, is_tall, .. } = *layout;
+    let end = match (n_cards, is_tall) {
+        (0, false) => server[0] - server[2] / 2,
+        (0, true) => server[0],
+        (n, _) => head - (n - 1) / rows * pitch - pitch / 2 - 2,
+    };
+    let apart = 76 * i64::from(settings.asked_per_s) / i64::from(sent.max(1));
+    [end.max(port), (apart as i32).clamp(pitch, 152)]
+}
+
+/// The run over time.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Curves {
+    /// Paths: the area of those who were answered, strokes for those who were not, the lines of what was sent and
+    /// answered.
+    pub answered_area: String,
+    pub missing: String,
+    pub sent: String,
+    pub answered: String,
+    /// Values with their heights, and times with their places.
+    pub levels: Vec<(String, i32)>,
+    pub times: Vec<(String, i32)>,
+    /// Where the trouble is, and where the breaker is open.
+    pub trouble: Option<[i32; 2]>,
+    pub open: Vec<[i32; 2]>,
+    /// Words within the chart: text, place, and whether it is bad news.
+    pub notes: Vec<(&'static str, i32, i32, bool)>,
+    /// The height of what people ask.
+    pub asked_y: i32,
+}
+
+/// How far apart the points of the lines are.
+const STEP: i32 = 3;
+
+/// The chart of a run.
+pub fn curves(settings: &Settings, outcome: &ServiceOutcome, layout: &Layout) -> Curves {
+    let [left, right, top, bottom] = layout.chart;
+    let x = |at| x_of(at, settings.end, [left, right]);
+    let n_points = (right - left) / STEP;
+    let n_slots = outcome.slots.len();
+    // Each point is a mean over two seconds at least, so that the lines are calm.
+    let half = (n_slots / n_points as usize / 2).max(SLOTS_IN_SECOND);
+    let mean = |nth: i32, count: fn(&Slot) -> u32| {
+        let middle = nth as usize * n_slots / n_points as usize;
+        let slots = &outcome.slots[middle.saturating_sub(half)..(middle + half).min(n_slots)];
+        slots.iter().map(count).sum::<u32>() * SLOTS_IN_SECOND as u32 / slots.len().max(1) as u32
+    };
+    let points = |count: fn(&Slot) -> u32| (0..=n_points).map(|nth| mean(nth, count)).collect::<Vec<u32>>();
+    let (sent, answered) = (points(|slot| slot.n_sent), points(|slot| slot.n_answered));
+    let most = sent.iter().copied().max().unwrap_or_default().max(settings.asked_per_s);
+    let y = |value: u32| bottom - (i64::from(bottom - top) * i64::from(value) / i64::from(most)) as i32;
+    let line = |values: &[u32]| {
+        let points = values.iter().zip(0..).map(|(value, nth)| format!("{} {}", left + nth * STEP, y(*value)));
+        points.collect::<Vec<_>>().join(" ")
+    };
+    let asked_y = y(settings.asked_per_s);
+    let missing = answered.iter().zip(0..).filter(|(value, nth)| nth % 2 == 1 && y(**value) > asked_y + 6);
+    let missing = missing.map(|(value, nth)| format!("M{} {asked_y}V{}", left + nth * STEP, y(*value)));
+    let end_x = left + n_points * STEP;
+    let has_storm = y(most) < asked_y - 14;
+    let mut levels = vec![("0".to_owned(), bottom), (settings.asked_per_s.to_string(), asked_y)];
+    // What everybody sends who tries as often as possible, if it comes to that.
+    let storm = settings.asked_per_s * u32::from(settings.n_tries);
+    levels.extend((has_storm && storm <= most).then(|| (storm.to_string(), y(storm))));
+    Curves {
+        answered_area: format!("M{left} {bottom}L{}L{end_x} {bottom}z", line(&answered)),
+        missing: missing.collect(),
+        sent: format!("M{}", line(&sent)),
+        answered: format!("M{}", line(&answered)),
+        levels,
+        times: times(settings, layout),
+        trouble: (settings.trouble_for > Tick::ZERO && settings.trouble_at < settings.end).then(|| {
+            [x(settings.trouble_at), x(settings.trouble_end().min(settings.end)).max(x(settings.trouble_at) + 2)]
+        }),
+        open: open(settings, outcome).into_iter().map(|span| span.map(x)).collect(),
+        notes: notes(settings, outcome, layout, (asked_y, has_storm)),
+        asked_y,
+    }
+}
+
+/// The times that are named: where the trouble begins and ends, and the end.
+fn times(settings: &Settings, layout: &Layout) -> Vec<(String, i32)> {
+    let [left, right, ..] = layout.chart;
+    let mut times: Vec<(String, i32)> = Vec::new();
+    let room = if layout.is_tall { 36 } else { 44 };
+    let all = [settings.end, settings.trouble_at, settings.trouble_end(), Tick::ZERO];
+    for at in all.into_iter().filter(|at| *at <= settings.end) {
+        let x = x_of(at, settings.end, [left, right]);
+        if times.iter().all(|(_, other)| (x - other).abs() >= room) {
+            times.push((strings::time(at), x));
+        }
+    }
+    times
+}
+
+/// When the breaker was open or tested the service.
+fn open(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[Tick; 2]> {
+    let mut spans: Vec<[Tick; 2]> = Vec::new();
+    let mut since = None;
+    for event in &outcome.events {
+        match event.what {
+            EventKind::Opened => since = since.or(Some(event.at)),
+            EventKind::Closed => spans.extend(since.take().map(|since| [since, event.at])),
+            _ => {}
+        }
+    }
+    spans.extend(since.map(|since| [since, settings.end]));
+    spans
+}
+
+/// What is written into the chart, where there is room for it.
+fn notes(
+    settings: &Settings,
+    outcome: &ServiceOutcome,
+    layout: &Layout,
+    (asked_y, has_storm): (i32, bool),
+) -> Vec<(&'static str, i32, i32, bool)> {
+    let [left, right, top, bottom] = layout.chart;
+    let x = |at| x_of(at, settings.end, [left, right]);
+    let (begin, end) = (x(settings.trouble_at.min(settings.end)), x(settings.trouble_end().min(settings.end)));
+    let middle = (asked_y + bottom) / 2 + 5;
+    let letter = if layout.is_tall { 7 } else { 8 };
+    let mut notes = Vec::new();
+    let mut put = |text: &'static str, from: i32, to: i32, y: i32, is_bad: bool| {
+        if to - from > text.len() as i32 * letter + 8 {
+            notes.push((text, (from + to) / 2, y, is_bad));
+        }
+    };
+    put(strings::IN_TIME, left, begin, middle, false);
+    let outage = if settings.trouble == Trouble::Stopped { strings::OUTAGE } else { strings::TROUBLED };
+    put(outage, begin, end, middle, true);
+    if has_storm {
+        put(strings::SENT, begin, end, (top + asked_y) / 2 + 10, false);
+    }
+    let longest = open(settings, outcome).into_iter().max_by_key(|[from, to]| to.0 - from.0);
+    if let Some([from, to]) = longest {
+        put(strings::OPEN, x(from), x(to), bottom - 9, false);
+    }
+    match outcome.recovery {
+        Recovery::StillDown => put(strings::NOBODY, end, right, middle, true),
+        Recovery::After(after) => {
+            let back = x((settings.trouble_end() + after).min(settings.end));
+            put(strings::WELL, back, right, middle, false);
+            put(strings::NOBODY, end, back, middle, true);
+        }
+        Recovery::NeverDown => put(strings::WELL, end, right, middle, false),
+    }
+    notes
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::labs::storm::run;
+
+    const AFTER: Tick = Tick(50_000_000);
+
+    fn at(settings: &Settings, at: Tick) -> Moment {
+        moment(settings, &run::outcome(settings), at, &WIDE)
+    }
+
+    #[test]
+    fn after_the_outage_the_server_works_for_nobody_unless_the_queue_is_short() {
+        let storm = at(&Settings::DEFAULT, AFTER);
+        assert_eq!((storm.server, storm.mood, storm.unit), (Server::Wasting, Mood::Bad, 100));
+        let n_stale = storm.cards.iter().filter(|(_, _, is_stale)| *is_stale).count();
+        assert!(n_stale > 100 && n_stale < storm.cards.len(), "{n_stale} of {}", storm.cards.len());
+        let short = at(&Settings { queue_max: Some(100), ..Settings::DEFAULT }, AFTER);
+        assert_eq!((short.server, short.mood, short.says[0]), (Server::Well, Mood::Good, "Answered"));
+        assert!(short.cards.len() <= 1);
+    }
+
+    #[test]
+    fn requests_stand_closer_when_everybody_asks_twice() {
+        let calm = at(&Settings::DEFAULT, Tick(10_000_000)).road[1];
+        let storm = at(&Settings::DEFAULT, Tick(28_000_000)).road[1];
+        assert!((60..95).contains(&calm) && (30..48).contains(&storm), "{calm} and {storm}");
+    }
+
+    #[test]
+    fn the_chart_stays_within_its_frame_whatever_the_settings() {
+        for settings in [
+            Settings::DEFAULT,
+            Settings { asked_per_s: 1, end: Tick(10_000_000), ..Settings::DEFAULT },
+            Settings { trouble_for: Tick::ZERO, ..Settings::DEFAULT },
+            Settings { trouble_at: Tick(60_000_000), end: Tick(30_000_000), ..Settings::DEFAULT },
+        ] {
+            for layout in [&WIDE, &TALL] {
+                let curves = curves(&settings, &run::outcome(&settings), layout);
+                let [left, right, top, bottom] = layout.chart;
+                let numbers: Vec<i32> =
+                    curves.sent[1..].split(' ').map(|number| number.parse().expect("a number")).collect();
+                assert!(numbers.chunks(2).all(|at| (left..=right).contains(&at[0]) && (top..=bottom).contains(&at[1])));
+            }
+        }
+    }
+}

@@ -1,0 +1,283 @@
+//! The picture at a time.
+//!
+//! Square cards are values: solid for the newest, hollow and dashed for an older one. Round marks are words. The jagged
+//! line is the one sign for what breaks. So nothing is told by colour alone.
+
+use std::f64::consts::PI;
+use std::rc::Rc;
+
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::layout::{Layout, Place, Point, along};
+use super::scenario::{Hop, Person, Plan, SERVERS, Scenario, Word};
+use crate::viz::avatar::{Mood, face};
+
+const NAMES: [&str; SERVERS as usize] = ["A", "B", "C"];
+/// Where on a cable a cut lies.
+const BREAK: f64 = 0.6;
+/// How long an answer stays to be seen at its end, and a lost message takes to fall.
+const LINGER: Tick = Tick(2_500);
+
+/// What a picture shows.
+#[derive(Properties, Clone, PartialEq)]
+pub struct PictureProps {
+    pub plan: Rc<Plan>,
+    pub at: Tick,
+    /// What a press on the cable from Ana to C does, if it can be cut.
+    #[prop_or_default]
+    pub on_cut: Option<Callback<()>>,
+}
+
+/// The picture in both arrangements, of which the page shows the one that fits.
+#[component]
+pub fn Picture(props: &PictureProps) -> Html {
+    let picture = |layout, class| {
+        let (width, height) = Layout::size(layout);
+        let frame = Frame { plan: &props.plan, at: props.at, layout };
+        html! {
+            <svg {class} viewBox={format!("0 0 {width} {height}")} role="img" aria-label={props.plan.sentence(props.at)}>
+                { frame.cables() }
+                { frame.snip(props.on_cut.clone()) }
+                { for (0..SERVERS).map(|server| frame.server(server)) }
+                { for props.plan.hops.iter().enumerate().map(|(key, hop)| frame.message(key, hop)) }
+                { frame.ana() }
+                { frame.ben() }
+            </svg>
+        }
+    };
+    html! { <>{ picture(Layout::Wide, "people-picture wide") }{ picture(Layout::Tall, "people-picture tall") }</> }
+}
+
+/// A moment of a plan in an arrangement.
+struct Frame<'a> {
+    plan: &'a Plan,
+    at: Tick,
+    layout: Layout,
+}
+
+impl Frame<'_> {
+    fn is_cut(&self, who: Person, server: u8) -> bool {
+        self.plan.scenario.is_cut && self.at >= Scenario::CUT && (who, server) == (Person::Ana, SERVERS - 1)
+    }
+
+    fn cables(&self) -> Html {
+        let all = [Person::Ana, Person::Ben].into_iter().flat_map(|who| (0..SERVERS).map(move |server| (who, server)));
+        let cable = |(who, server): (Person, u8)| {
+            let path = self.layout.cable(who, server);
+            let key = format!("{who:?}{server}");
+            if !self.is_cut(who, server) {
+                return html! { <path {key} class="cable" d={curve(path)} /> };
+            }
+            let (from, to) = (along(path, BREAK), along(path, BREAK + 0.05));
+            let turn = (to.1 - from.1).atan2(to.0 - from.0) * 180.0 / PI - 28.0;
+            html! {
+                <g {key}>
+                    <path class="cable" pathLength="100" stroke-dasharray="53 14 33" d={curve(path)} />
+                    { crack(from, self.layout.scale(), turn) }
+                </g>
+            }
+        };
+        html! { <g>{ for all.map(cable) }</g> }
+    }
+
+    /// The scissors on the cable that can be cut.
+    fn snip(&self, on_cut: Option<Callback<()>>) -> Html {
+        let Some(on_cut) = on_cut else { return Html::default() };
+        let at = along(self.layout.cable(Person::Ana, SERVERS - 1), BREAK);
+        html! {
+            <g class="snip" transform={moved(at)} onclick={on_cut.reform(|_| ())}>
+                <circle r="19" />
+                <path d="M-7.5-9 5.5 7M7.5-9-5.5 7" />
+                <circle class="loop" cx="-7.5" cy="9" r="3.2" />
+                <circle class="loop" cx="7.5" cy="9" r="3.2" />
+            </g>
+        }
+    }
+
+    fn server(&self, server: u8) -> Html {
+        let Place { at: (x, y), size: (width, height) } = self.layout.server(server);
+        let (left, right, top, bottom) = (x - width / 2.0, x + width / 2.0, y - height / 2.0, y + height / 2.0);
+        let is_wide = self.layout == Layout::Wide;
+        let (card_size, type_size, inner) = if is_wide { (62.0, 36.0, 22.0) } else { (48.0, 26.0, 10.0) };
+        let name_at = if is_wide { left + 44.0 } else { left + 26.0 };
+        let value = self.plan.value(server, self.at);
+        let over = if is_wide { 4.0 } else { 3.0 };
+        html! {
+            <g key={server} class="server">
+                <rect class="fill" x={left.to_string()} y={top.to_string()} width={width.to_string()}
+                    height={height.to_string()} />
+                <path class="thin" d={format!("M{} {top}H{}M{left} {}V{}", left - over, right + over, top - over, bottom + over)} />
+                <path class="thick" d={format!("M{} {bottom}H{}M{right} {}V{}", left - over, right + over, top - over, bottom + over)} />
+                <text class="name" x={name_at.to_string()} y={(y + type_size * 0.35).to_string()}
+                    font-size={type_size.to_string()}>{ NAMES[usize::from(server)] }</text>
+                { card((right - card_size / 2.0 - inner, y), value, value == self.plan.newest(self.at), card_size) }
+            </g>
+        }
+    }
+
+    fn message(&self, key: usize, hop: &Hop) -> Html {
+        let lost_at = hop.sent + Tick(((hop.arrives.0 - hop.sent.0) as f64 * BREAK) as u64);
+        let ends = if hop.is_lost { lost_at.max(Scenario::CUT) } else { hop.arrives };
+        if self.at < hop.sent || self.at > ends && !hop.is_lost {
+            return Html::default();
+        }
+        let span = ends.0.saturating_sub(hop.sent.0).max(1) as f64;
+        let way = ((self.at.0 - hop.sent.0) as f64 / span).min(1.0) * if hop.is_lost { BREAK } else { 1.0 };
+        let is_back = matches!(hop.word, Word::Saved | Word::Reply(_));
+        let path = self.layout.cable(hop.who, hop.server);
+        let (mut x, mut y) = along(path, if is_back { 1.0 - way } else { way });
+        let inked = if is_back { format!("0 {} 101", 100.0 * (1.0 - way)) } else { format!("{} 101", 100.0 * way) };
+        let class = if hop.who == Person::Ana { "trail write" } else { "trail" };
+        let trail = html! { <path {class} pathLength="100" stroke-dasharray={inked} d={curve(path)} /> };
+        let size = 30.0 * self.layout.scale();
+        if hop.is_lost && self.at > ends {
+            // It falls beside the break and stays there, so that the cause can still be seen.
+            let fallen = ((self.at.0 - ends.0) as f64 / LINGER.0 as f64).min(1.0).powi(2);
+            let (dx, dy) = if self.layout == Layout::Wide { (-30.0, 46.0) } else { (34.0, -14.0) };
+            (x, y) = (x + dx * fallen, y + dy * fallen);
+            return html! {
+                <g {key} class="lost" transform={moved((x, y))}>
+                    { card((0.0, 0.0), 2, true, size) }
+                    <text class="gone" y={(size * 1.1).to_string()} font-size="17">{ "lost" }</text>
+                </g>
+            };
+        }
+        let mark = match hop.word {
+            Word::Write(value) | Word::Reply(value) => {
+                card((x, y), value, value == self.plan.newest(self.at).max(2), size)
+            }
+            Word::Saved => html! {
+                <g class="word saved" transform={moved((x, y))}>
+                    <circle r="13" /><path d="M-5.5 .5-1.5 4.5 6-4.5" />
+                </g>
+            },
+            Word::Ask => html! {
+                <g class="word" transform={moved((x, y))}><circle r="13" /><text y="6.5" font-size="19">{ "?" }</text></g>
+            },
+        };
+        html! { <g {key}>{ trail }{ mark }</g> }
+    }
+
+    fn ana(&self) -> Html {
+        let is_saved = self.plan.saved.is_some_and(|saved| saved <= self.at);
+        let (mood, text) = if is_saved { (Mood::Good, "Saved") } else { (Mood::Calm, "Write") };
+        html! { <>{ self.person(Person::Ana, mood) }{ self.bubble(Person::Ana, mood, text, Some((2, true)), "") }</> }
+    }
+
+    fn ben(&self) -> Html {
+        let got = self.plan.got.filter(|(got, _)| *got <= self.at);
+        let mood = match got {
+            None => Mood::Calm,
+            Some(_) if self.plan.is_stale() => Mood::Bad,
+            Some(_) => Mood::Good,
+        };
+        let bubble = match got {
+            Some((_, value)) => {
+                let second = if mood == Mood::Bad { "should be 2" } else { "" };
+                self.bubble(Person::Ben, mood, "Got", Some((value, mood == Mood::Good)), second)
+            }
+            None if self.at >= self.plan.asked => self.bubble(Person::Ben, mood, "What is it?", None, ""),
+            None => Html::default(),
+        };
+        html! { <>{ self.person(Person::Ben, mood) }{ bubble }</> }
+    }
+
+    fn person(&self, who: Person, mood: Mood) -> Html {
+        let (x, y) = self.layout.person(who);
+        let scale = self.layout.scale();
+        let (name, class, number) = match who {
+            Person::Ana => ("Ana", "ana", 0),
+            Person::Ben => ("Ben", "ben", 1),
+        };
+        let is_wide = self.layout == Layout::Wide;
+        let (name_x, name_y) = if is_wide { (x, y + 46.0 * scale + 24.0) } else { (x - 74.0, y + 10.0) };
+        let (port_x, port_y) = self.layout.port(who);
+        html! {
+            <g class={classes!("person", class, mood.class())}>
+                <g transform={format!("translate({x} {y}) scale({scale})")}>
+                    { face(number, mood) }
+                </g>
+                <text x={name_x.to_string()} y={name_y.to_string()} font-size={if is_wide { "20" } else { "17" }}>
+                    { name }
+                </text>
+                <circle class="port" cx={port_x.to_string()} cy={port_y.to_string()} r="5" />
+            </g>
+        }
+    }
+
+    /// What somebody says: words, perhaps with a value behind them, and a second line where something is wrong.
+    fn bubble(
+        &self,
+        who: Person,
+        mood: Mood,
+        text: &'static str,
+        value: Option<(i64, bool)>,
+        second: &'static str,
+    ) -> Html {
+        let ((left, top), (width, first)) = self.layout.bubble(who);
+        let is_wide = self.layout == Layout::Wide;
+        let (size, card_size) = if is_wide { (24.0, 38.0) } else { (18.0, 29.0) };
+        let more = if second.is_empty() { 0.0 } else { size * 1.35 };
+        let top = if is_wide { top - more } else { top - more / 2.0 };
+        let (height, middle) = (first + more, left + width / 2.0);
+        let size = if value.is_none() { size * 0.85 } else { size };
+        let baseline = top + first / 2.0 + size * 0.35;
+        let tail = match self.layout {
+            Layout::Wide => {
+                let (x, bottom) = (self.layout.person(who).0, top + height);
+                format!("M{} {}L{x} {}L{} {}", x - 11.0, bottom - 1.0, bottom + 15.0, x + 11.0, bottom - 1.0)
+            }
+            Layout::Tall => {
+                let y = top + height / 2.0;
+                format!("M{} {}L{} {y}L{} {}", left + 1.0, y - 8.0, left - 13.0, left + 1.0, y + 8.0)
+            }
+        };
+        let text_x = if value.is_some() { middle - card_size / 2.0 - 4.0 } else { middle };
+        html! {
+            <g class={classes!("bubble", mood.class())}>
+                <rect x={left.to_string()} y={top.to_string()} width={width.to_string()} height={height.to_string()}
+                    rx="7" />
+                <path d={tail} />
+                <text x={text_x.to_string()} y={baseline.to_string()} font-size={size.to_string()}>{ text }</text>
+                if let Some((value, is_new)) = value {
+                    { card((left + width - card_size / 2.0 - 12.0, top + first / 2.0), value, is_new, card_size) }
+                }
+                if !second.is_empty() {
+                    <text class="second" x={middle.to_string()} y={(top + height - 12.0).to_string()}
+                        font-size={(size * 0.84).to_string()}>{ second }</text>
+                }
+            </g>
+        }
+    }
+}
+
+/// A value.
+fn card(at: Point, value: i64, is_newest: bool, size: f64) -> Html {
+    let half = size / 2.0;
+    html! {
+        <g class={if is_newest { "value" } else { "value old" }} transform={moved(at)}>
+            <rect x={(-half).to_string()} y={(-half).to_string()} width={size.to_string()} height={size.to_string()}
+                rx="3" />
+            <text y={(size * 0.245).to_string()} font-size={(size * 0.7).to_string()}>{ value }</text>
+        </g>
+    }
+}
+
+/// What is broken.
+fn crack((x, y): Point, scale: f64, turn: f64) -> Html {
+    html! {
+        <g class="crack" transform={format!("translate({x:.1} {y:.1}) rotate({turn:.0}) scale({scale})")}>
+            <path class="gap" d="M3-20-6-5 6 4-3 20" />
+            <path d="M3-20-6-5 6 4-3 20" />
+        </g>
+    }
+}
+
+fn moved((x, y): Point) -> String {
+    format!("translate({x:.1} {y:.1})")
+}
+
+fn curve([a, b, c, d]: [Point; 4]) -> String {
+    format!("M{} {}C{} {} {} {} {} {}", a.0, a.1, b.0, b.1, c.0, c.1, d.0, d.1)
+}

@@ -1,0 +1,101 @@
+//! Where people, servers and cables stand: beside each other, or one above the other on a phone.
+
+use super::scenario::{Person, SERVERS};
+
+/// A point of the picture.
+pub type Point = (f64, f64);
+
+/// The arrangement.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Layout {
+    Wide,
+    /// For phones: Ana above, Ben below.
+    Tall,
+}
+
+/// A server's box, by its middle.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct Place {
+    pub at: Point,
+    pub size: Point,
+}
+
+impl Layout {
+    /// Width and height of the picture.
+    pub fn size(self) -> Point {
+        match self {
+            Layout::Wide => (900.0, 548.0),
+            Layout::Tall => (390.0, 422.0),
+        }
+    }
+
+    /// How large people and messages are drawn.
+    pub fn scale(self) -> f64 {
+        match self {
+            Layout::Wide => 1.12,
+            Layout::Tall => 0.8,
+        }
+    }
+
+    pub fn person(self, who: Person) -> Point {
+        match (self, who) {
+            (Layout::Wide, Person::Ana) => (96.0, 286.0),
+            (Layout::Wide, Person::Ben) => (804.0, 286.0),
+            (Layout::Tall, Person::Ana) => (195.0, 46.0),
+            (Layout::Tall, Person::Ben) => (195.0, 376.0),
+        }
+    }
+
+    /// Where somebody's cables begin.
+    pub fn port(self, who: Person) -> Point {
+        match (self, who) {
+            (Layout::Wide, Person::Ana) => (160.0, 286.0),
+            (Layout::Wide, Person::Ben) => (740.0, 286.0),
+            (Layout::Tall, Person::Ana) => (195.0, 95.0),
+            (Layout::Tall, Person::Ben) => (195.0, 328.0),
+        }
+    }
+
+    /// Where somebody's speech bubble stands: its corner and its size.
+    pub fn bubble(self, who: Person) -> (Point, Point) {
+        match (self, who) {
+            (Layout::Wide, Person::Ana) => ((14.0, 158.0), (164.0, 62.0)),
+            (Layout::Wide, Person::Ben) => ((722.0, 158.0), (164.0, 62.0)),
+            (Layout::Tall, Person::Ana) => ((252.0, 18.0), (126.0, 50.0)),
+            (Layout::Tall, Person::Ben) => ((252.0, 350.0), (126.0, 50.0)),
+        }
+    }
+
+    pub fn server(self, server: u8) -> Place {
+        let place = f64::from(server) - f64::from(SERVERS - 1) / 2.0;
+        match self {
+            Layout::Wide => Place { at: (450.0, 272.0 + 146.0 * place), size: (180.0, 106.0) },
+            Layout::Tall => Place { at: (195.0 + 122.0 * place, 217.0), size: (104.0, 92.0) },
+        }
+    }
+
+    /// The cable from a person to a server: a curve by its two ends and what bends it.
+    pub fn cable(self, who: Person, server: u8) -> [Point; 4] {
+        let (Place { at: (x, y), size: (width, height) }, (port_x, port_y)) = (self.server(server), self.port(who));
+        let side = if who == Person::Ana { -0.5 } else { 0.5 };
+        match self {
+            Layout::Wide => {
+                let end = x + side * width;
+                let bend = (end - port_x) * 0.5;
+                [(port_x, port_y), (port_x + bend, port_y), (end - bend, y), (end, y)]
+            }
+            Layout::Tall => {
+                let end = y + side * height;
+                let bend = (end - port_y) * 0.55;
+                [(port_x, port_y), (port_x, port_y + bend), (x, end - bend), (x, end)]
+            }
+        }
+    }
+}
+
+/// A point of a cable, from 0 at the person to 1 at the server.
+pub fn along([a, b, c, d]: [Point; 4], k: f64) -> Point {
+    let q = 1.0 - k;
+    let mix = |a, b, c, d| q * q * q * a + 3.0 * q * q * k * b + 3.0 * q * k * k * c + k * k * k * d;
+    (mix(a.0, b.0, c.0, d.0), mix(a.1, b.1, c.1, d.1))
+}

@@ -1,0 +1,93 @@
+//! What a page is called and what it is about: for its head, its tab, links to it, and other sites.
+
+use crate::content;
+use crate::platform::route::Route;
+
+impl Route {
+    /// The page's own name, without the site's.
+    pub fn title(&self) -> String {
+        match self {
+            Route::Home => "Faultline: a playground for reliable distributed systems".to_owned(),
+            Route::Topic(topic) => topic.title.to_owned(),
+            Route::Lab(lab) => lab.title.to_owned(),
+            Route::Study => "Quiz yourself".to_owned(),
+            Route::Cards => "All cards".to_owned(),
+            Route::TopicCards(topic) => format!("Cards: {}", topic.title),
+            Route::Tonight => "Interview tonight".to_owned(),
+            Route::Glossary => "Glossary".to_owned(),
+            Route::Doubts => "Common myths".to_owned(),
+            Route::Search => "Search".to_owned(),
+            Route::Progress => "Your progress".to_owned(),
+            Route::Exam => "Exam".to_owned(),
+            Route::Practice => "Practice with numbers".to_owned(),
+            Route::Service => "Your own service".to_owned(),
+            Route::Deck => "Your own decks".to_owned(),
+            Route::Write => "Write it yourself".to_owned(),
+            Route::Play => "Play your own run".to_owned(),
+            Route::Teachers => "For teachers".to_owned(),
+            Route::Class => "Results of a class".to_owned(),
+            Route::Builder => "Embed a lab or a card".to_owned(),
+            Route::Embedding => "Embedding, step by step".to_owned(),
+            Route::NotFound(_) => "Page not found".to_owned(),
+        }
+    }
+
+    /// The title of the browser's tab.
+    pub fn document_title(&self) -> String {
+        match self {
+            Route::Home => self.title(),
+            _ => format!("{} · Faultline", self.title()),
+        }
+    }
+
+    /// One sentence for search engines and previews.
+    pub fn description(&self) -> String {
+        match self {
+            Route::Home => "Predict what a distributed system will do, run it, break it, and see why.".to_owned(),
+            Route::Topic(topic) => content::outline(topic).summary.to_owned(),
+            Route::Lab(lab) => lab.question.to_owned(),
+            Route::Study => {
+                "The cards that are due today, each asked again just before you would forget it.".to_owned()
+            }
+            Route::Cards => "Questions on every topic; many of their answers are proved by a run.".to_owned(),
+            Route::TopicCards(topic) => {
+                format!("Questions on {}: think, then reveal.", topic.title.to_ascii_lowercase())
+            }
+            Route::Tonight => {
+                "The questions that interviewers ask most: predict, watch the run, and say the answer aloud.".to_owned()
+            }
+            Route::Glossary => "The terms of reliable distributed systems, each in a sentence or two.".to_owned(),
+            Route::Doubts => "What you may have heard, what is true, and the run that shows it.".to_owned(),
+            Route::Search => "Every topic, term and card of Faultline on one page.".to_owned(),
+            Route::Teachers => {
+                "The cards as a file for Anki, Moodle or a spreadsheet, or as a sheet to print.".to_owned()
+            }
+            Route::Class => "What the students of a class believe, from the reports of an exam.".to_owned(),
+            Route::Builder => {
+                "Choose what readers of your page see, look at it, and copy the line that does it.".to_owned()
+            }
+            Route::Embedding => {
+                "How a lab gets into a page of Moodle, Canvas, mdBook, Jupyter Book, Docusaurus, VitePress or Hugo."
+                    .to_owned()
+            }
+            Route::Practice => {
+                "Questions with numbers on availability, quorums and load, drawn anew each time and worked out."
+                    .to_owned()
+            }
+            Route::Exam => {
+                "A number of questions, a limit of time, a report: the same for everybody with the link.".to_owned()
+            }
+            Route::Service => {
+                "Requests a second, servers, time-out: will your service hold, and what does an outage lead to?"
+                    .to_owned()
+            }
+            Route::Write => {
+                "Say in ten lines what a server does, break it, and find the shortest run that breaks it.".to_owned()
+            }
+            Route::Play => "Open the run that your Rust program recorded, and watch it message by message.".to_owned(),
+            Route::Deck => "Your own questions beside ours, from a file that never leaves this browser.".to_owned(),
+            Route::Progress => "Your answers, kept in this browser: look at them, export them, import them.".to_owned(),
+            Route::NotFound(_) => "There is no page at this address.".to_owned(),
+        }
+    }
+}

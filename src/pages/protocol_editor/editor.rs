@@ -1,0 +1,343 @@
+//! The field for the program: a native text field above the same text in colours.
+//!
+//! ```text
+//! textarea   what is typed, selected and read aloud; its letters are transparent
+//! .ink       the same lines in colours, with their numbers, and the fault below its line
+//! ```
+//!
+//! A library such as CodeMirror brings its own undo, selection, keyboard and reading aloud, and some 100 kB. Here the
+//! browser does all that: undo goes back through everything, phones type and correct as they do elsewhere, and screen
+//! readers read a text field. What a program of ten lines misses is indentation, which is a few functions below, and a
+//! gap for the fault between two lines. So the fault hangs below its line like a note, and gives way to the line that
+//! is being written.
+//!
+//! Tab indents once somebody has begun to write. Before that, and after Escape, it leads on to the next control.
+
+use std::cell::Cell;
+
+use faultline_script::Fault;
+use faultline_script::colour::{Kind, parts};
+use wasm_bindgen::JsCast;
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+use super::strings;
+use crate::platform::browser;
+use crate::ui::widgets::changing;
+
+/// The fewest lines that are shown.
+const LINES_MIN: usize = 13;
+/// How many lines below its own a fault may move, to let somebody write there.
+const WAY_MAX: usize = 4;
+const ID: &str = "program";
+const FAULT: &str = "program-fault";
+const KEYS: &str = "program-keys";
+const INDENT: &str = "  ";
+
+#[derive(Properties, PartialEq)]
+pub struct EditorProps {
+    pub program: AttrValue,
+    pub fault: Option<Fault>,
+    pub on_input: Callback<String>,
+}
+
+/// The field.
+#[component]
+pub fn Editor(EditorProps { program, fault, on_input }: &EditorProps) -> Html {
+    // In a prerendered page nobody listens yet: what is typed there would be lost.
+    let readonly = !browser::IS_LIVE;
+    // Whether Tab indents.
+    let is_writing = use_memo((), |()| Cell::new(false));
+    // The line of the caret, from 1.
+    let caret = use_state_eq(|| 0);
+    let see = {
+        let caret = caret.setter();
+        move |field: &HtmlTextAreaElement| caret.set(Selection::of(field).map_or(0, |selection| selection.line()))
+    };
+    let oninput = {
+        let (on_input, see, is_writing) = (on_input.clone(), see.clone(), is_writing.clone());
+        Callback::from(move |event: InputEvent| {
+            let field: HtmlTextAreaElement = event.target_unchecked_into();
+            is_writing.set(true);
+            see(&field);
+            on_input.emit(field.value());
+        })
+    };
+    let onkeydown = {
+        let is_writing = is_writing.clone();
+        Callback::from(move |event: KeyboardEvent| on_key(&event, &is_writing))
+    };
+    let onkeyup = {
+        let see = see.clone();
+        Callback::from(move |event: KeyboardEvent| see(&event.target_unchecked_into()))
+    };
+    let onclick = {
+        let is_writing = is_writing.clone();
+        Callback::from(move |event: MouseEvent| {
+            is_writing.set(true);
+            see(&event.target_unchecked_into());
+        })
+    };
+    let onfocus = Callback::from(move |_: FocusEvent| is_writing.set(false));
+    let is_invalid = fault.is_some().to_string();
+    html! {
+        <div class="editor-of-program">
+            <div class="lines">
+                { ink(program, fault.as_ref(), *caret) }
+                <textarea id={ID} wrap="soft" spellcheck="false" autocapitalize="off" autocomplete="off" translate="no"
+                    aria-label={strings::PROGRAM} aria-invalid={is_invalid} aria-describedby={format!("{FAULT} {KEYS}")}
+                    {readonly} value={program.clone()} {oninput} {onkeydown} {onkeyup} {onclick} {onfocus} />
+            </div>
+            <p id={FAULT} class="hidden-name" role="status">
+                { changing(fault.as_ref().map(Fault::to_string).unwrap_or_default()) }
+            </p>
+            <p id={KEYS} class="keys">{ strings::KEYS }</p>
+        </div>
+    }
+}
+
+/// The program in colours.
+fn ink(program: &str, fault: Option<&Fault>, caret: usize) -> Html {
+    let n_lines = program.split('\n').count().max(LINES_MIN);
+    let wrong = fault.map(|fault| usize::from(fault.line).max(1));
+    let noted = wrong.map(|wrong| below(wrong, caret).min(n_lines));
+    let line = |(at, text): (usize, &str)| {
+        let class = classes!("line", (wrong == Some(at)).then_some("wrong"));
+        let note = fault.filter(|_| noted == Some(at));
+        let colour = |(place, (kind, text)): (usize, (Kind, &str))| {
+            let class = match kind {
+                Kind::Plain => return html! { <span key={place}>{ text.to_owned() }</span> },
+                Kind::Keyword => "keyword",
+                Kind::Server => "server",
+                Kind::Text => "text",
+                Kind::Number => "number",
+                Kind::Comment => "comment",
+            };
+            html! { <span key={place} {class}>{ text.to_owned() }</span> }
+        };
+        html! {
+            <div key={at} {class}>
+                <span class="at">{ at }</span>
+                { for parts(text).into_iter().enumerate().map(colour) }
+                { for note.map(|fault| {
+                    // Below its own line it need not be named.
+                    let message = if wrong == Some(at) { fault.text.clone() } else { fault.to_string() };
+                    html! { <span key="note" class="note">{ message }</span> }
+                }) }
+            </div>
+        }
+    };
+    let lines = program.split('\n').chain(std::iter::repeat("")).take(n_lines);
+    html! { <div class="ink" aria-hidden="true" translate="no">{ for (1..).zip(lines).map(line) }</div> }
+}
+
+/// The line below which a fault is shown: its own, unless somebody writes where it would hang.
+fn below(wrong: usize, caret: usize) -> usize {
+    if (wrong + 1..=wrong + WAY_MAX).contains(&caret) { caret } else { wrong }
+}
+
+/// Puts another program into the field, as if it were typed: what was there comes back by undo. Says whether it did;
+/// the focus stays where it is.
+pub fn put(program: &str) -> bool {
+    // A phone would open its keyboard.
+    if browser::has("(pointer: coarse)") {
+        return false;
+    }
+    let active = browser::document().and_then(|document| document.active_element());
+    let field = browser::document().and_then(|document| document.get_element_by_id(ID));
+    let Some(field) = field.and_then(|field| field.dyn_into::<HtmlTextAreaElement>().ok()) else { return false };
+    browser::focus(&format!("#{ID}"));
+    field.select();
+    let is_done = browser::insert_text(program);
+    if let Some(active) = active.filter(|active| active.id() != ID) {
+        browser::focus_element(&active);
+    }
+    is_done
+}
+
+/// Indents, and lets the focus go.
+fn on_key(event: &KeyboardEvent, is_writing: &Cell<bool>) {
+    let is_free = !event.ctrl_key() && !event.meta_key() && !event.alt_key() && !event.is_composing();
+    let field: HtmlTextAreaElement = event.target_unchecked_into();
+    let (Some(selection), true) = (Selection::of(&field), is_free) else { return };
+    let edit = match event.key().as_str() {
+        "Escape" => {
+            is_writing.set(false);
+            return;
+        }
+        "Tab" if is_writing.get() => selection.indented(event.shift_key()),
+        "Tab" | "Shift" => return,
+        "Enter" if !event.shift_key() => Some(selection.new_line()),
+        "}" => selection.closed(),
+        _ => None,
+    };
+    let is_tab = event.key() == "Tab";
+    is_writing.set(true);
+    let Some(Edit { from, to, text, select }) = edit else {
+        // There may be nothing to take back: the focus stays.
+        if is_tab {
+            event.prevent_default();
+        }
+        return;
+    };
+    let _ = field.set_selection_range(from, to);
+    if browser::insert_text(&text) {
+        event.prevent_default();
+        if let Some((from, to)) = select {
+            let _ = field.set_selection_range(from, to);
+        }
+    }
+}
+
+/// What is selected in a text. Places in a field count UTF-16 units.
+struct Selection {
+    text: Vec<u16>,
+    from: usize,
+    to: usize,
+}
+
+/// A part of the text that another one replaces, and what is selected then.
+#[derive(Debug, PartialEq)]
+struct Edit {
+    from: u32,
+    to: u32,
+    text: String,
+    select: Option<(u32, u32)>,
+}
+
+const NEW_LINE: u16 = b'\n' as u16;
+
+impl Selection {
+    fn of(field: &HtmlTextAreaElement) -> Option<Selection> {
+        let (from, to) = (field.selection_start().ok()??, field.selection_end().ok()??);
+        Some(Selection { text: field.value().encode_utf16().collect(), from: from as usize, to: to as usize })
+    }
+
+    /// The line of its end, from 1.
+    fn line(&self) -> usize {
+        let before = &self.text[..self.to.min(self.text.len())];
+        1 + before.iter().filter(|unit| **unit == NEW_LINE).count()
+    }
+
+    /// Where the first line that it touches begins.
+    fn begin(&self) -> usize {
+        self.text[..self.from].iter().rposition(|unit| *unit == NEW_LINE).map_or(0, |at| at + 1)
+    }
+
+    fn part(&self, from: usize, to: usize) -> String {
+        String::from_utf16_lossy(&self.text[from..to])
+    }
+
+    /// A new line begins below the last one, and deeper after a bracket.
+    fn new_line(&self) -> Edit {
+        let last = self.part(self.begin(), self.from);
+        let deep = last.len() - last.trim_start().len();
+        let is_open = last.trim_end().ends_with(['{', '(', '[']);
+        let text = format!("\n{}{}", &last[..deep], if is_open { INDENT } else { "" });
+        Edit { from: self.from as u32, to: self.to as u32, text, select: None }
+    }
+
+    /// A bracket that closes stands below the line that has opened it.
+    fn closed(&self) -> Option<Edit> {
+        let before = self.part(self.begin(), self.from);
+        let is_alone = !before.is_empty() && before.trim().is_empty() && before.ends_with(INDENT);
+        let from = self.from.checked_sub(INDENT.len()).filter(|_| is_alone)?;
+        Some(Edit { from: from as u32, to: self.to as u32, text: "}".to_owned(), select: None })
+    }
+
+    /// Tab moves the caret on, or all selected lines; with Shift they come back. None if they cannot.
+    fn indented(&self, is_back: bool) -> Option<Edit> {
+        let begin = self.begin();
+        if !is_back && !self.text[self.from..self.to].contains(&NEW_LINE) {
+            return Some(Edit { from: self.from as u32, to: self.to as u32, text: INDENT.to_owned(), select: None });
+        }
+        let end =
+            self.text[self.to..].iter().position(|unit| *unit == NEW_LINE).map_or(self.text.len(), |at| self.to + at);
+        let lines = self.part(begin, end);
+        let moved: Vec<String> = lines
+            .split('\n')
+            .map(|line| match is_back {
+                true => line.strip_prefix(INDENT).unwrap_or_else(|| line.trim_start_matches([' ', '\t'])).to_owned(),
+                false if line.is_empty() => String::new(),
+                false => format!("{INDENT}{line}"),
+            })
+            .collect();
+        let text = moved.join("\n");
+        if text == lines {
+            return None;
+        }
+        let n_units = text.encode_utf16().count();
+        let select = match self.from == self.to {
+            // The caret stays with its letter.
+            true => {
+                let here = (self.from + n_units).saturating_sub(end - begin).max(begin) as u32;
+                (here, here)
+            }
+            false => (begin as u32, (begin + n_units) as u32),
+        };
+        Some(Edit { from: begin as u32, to: end as u32, text, select: Some(select) })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// A text in which `|` stands at both ends of what is selected, or once for the caret.
+    fn selection(text: &str) -> Selection {
+        let places: Vec<usize> =
+            text.encode_utf16().enumerate().filter(|(_, unit)| *unit == 124).map(|(at, _)| at).collect();
+        let to = if places.len() > 1 { places[1] - 1 } else { places[0] };
+        Selection { text: text.replace('|', "").encode_utf16().collect(), from: places[0], to }
+    }
+
+    fn after(text: &str, edit: impl Fn(&Selection) -> Option<Edit>) -> String {
+        let before = selection(text);
+        let Some(Edit { from, to, text, select }) = edit(&before) else { return "nothing".to_owned() };
+        let mut units = before.text;
+        let n_new = text.encode_utf16().count();
+        units.splice(from as usize..to as usize, text.encode_utf16());
+        let (from, to) =
+            select.map_or((from as usize + n_new, from as usize + n_new), |(a, b)| (a as usize, b as usize));
+        units.insert(to, 124);
+        if from != to {
+            units.insert(from, 124);
+        }
+        String::from_utf16_lossy(&units)
+    }
+
+    #[test]
+    fn a_new_line_keeps_the_indentation_and_a_bracket_deepens_it() {
+        let enter = |text: &str| after(text, |selection| Some(selection.new_line()));
+        assert_eq!(enter("function read(key) {|"), "function read(key) {\n  |");
+        assert_eq!(enter("ä\n  reply(1)| // ö"), "ä\n  reply(1)\n  | // ö");
+        assert_eq!(enter("|"), "\n|");
+        assert_eq!(enter("  a|bc|d"), "  a\n  |d");
+    }
+
+    #[test]
+    fn a_closing_bracket_goes_back_to_its_line() {
+        let close = |text: &str| after(text, Selection::closed);
+        assert_eq!(close("if (a) {\n  |"), "if (a) {\n}|");
+        assert_eq!(close("  if (a) {\n    |"), "  if (a) {\n  }|");
+        assert_eq!(close("  { a |"), "nothing");
+        assert_eq!(close("|"), "nothing");
+    }
+
+    #[test]
+    fn tab_indents_the_caret_or_all_selected_lines_and_shift_takes_it_back() {
+        let tab = |text: &str| after(text, |selection| selection.indented(false));
+        let back = |text: &str| after(text, |selection| selection.indented(true));
+        assert_eq!(tab("ä|b"), "ä  |b");
+        assert_eq!(tab("a\n b|b\n\nc|c\nd"), "a\n|   bb\n\n  cc|\nd");
+        assert_eq!(back("a\n|   bb\n\n  cc|\nd"), "a\n| bb\n\ncc|\nd");
+        assert_eq!(back("a\n  re|ply"), "a\nre|ply");
+        assert_eq!(back("  |"), "|");
+        assert_eq!(back("a|b"), "nothing");
+    }
+
+    #[test]
+    fn a_fault_gives_way_to_the_line_that_is_being_written() {
+        assert_eq!([0, 2, 3, 4, 7, 8].map(|caret| below(3, caret)), [3, 3, 3, 4, 7, 3]);
+    }
+}

@@ -1,0 +1,130 @@
+//! How to study: how much to remember, how much new a day, and until which exam.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::due::learnt;
+use super::topic_checkboxes::{toggled, topic_boxes};
+use crate::content::Topic;
+use crate::platform::browser;
+use crate::study::progress::{Pace, ProgressHandle};
+use crate::study::scheduler::{Day, Schedule};
+use crate::ui::flashcard::when;
+use crate::ui::widgets::{hint, nothing, select};
+
+const RETENTIONS: [u16; 6] = [80, 85, 90, 92, 95, 97];
+const NEW_A_DAY: [u16; 8] = [0, 5, 10, 15, 20, 30, 50, 100];
+
+/// Keeps another pace.
+pub fn set_pace(handle: &ProgressHandle, set: impl FnOnce(&mut Pace)) {
+    let mut pace = handle.progress.pace;
+    set(&mut pace);
+    pace.at = browser::moment().at.max(pace.at + 1);
+    handle.set_pace(pace);
+}
+
+/// The settings, with what they come to on the schedule's day.
+pub fn pace(handle: &ProgressHandle, schedule: Option<&Schedule>, topics: &[&'static Topic]) -> Html {
+    let present = handle.progress.pace;
+    let choose = |label, values: &[u16], present: u16, unit: &'static str, set: fn(&mut Pace, u16)| {
+        let handle = handle.clone();
+        let on_select = Callback::from(move |text: String| {
+            if let Ok(value) = text.parse() {
+                set_pace(&handle, |pace| set(pace, value));
+            }
+        });
+        // An imported file may say what is none of the usual values.
+        let own = (!values.contains(&present)).then_some(present);
+        let options = values.iter().copied().chain(own).map(|value| (value.to_string(), format!("{value}{unit}")));
+        select(label, options.collect(), &present.to_string(), on_select)
+    };
+    html! {
+        <section>
+            <h2 id="settings">{ "How to study" }</h2>
+            <div class="transfer">
+                { choose("Cards to be known when they are due", &RETENTIONS, present.retention_percent.into(), " %", |pace, to| {
+                    pace.retention_percent = to as u8;
+                }) }
+                { choose("New cards a day", &NEW_A_DAY, present.new_a_day, "", |pace, to| pace.new_a_day = to) }
+                { schedule.map(|schedule| html! { <ExamField handle={handle.clone()} today={schedule.today} /> }) }
+            </div>
+            // Always an element: with one more or less the fields above would be built anew, and lose the focus.
+            { schedule.and_then(exam_plan).map_or_else(nothing, hint) }
+            { aim(handle, topics) }
+            { hint("To know more of them, each is asked sooner: for 95 % after two fifths of the time that 90 % takes. \
+                    A day starts at four in the morning.") }
+        </section>
+    }
+}
+
+/// The topics that bring new cards.
+fn aim(handle: &ProgressHandle, known: &[&'static Topic]) -> Html {
+    let chosen = learnt(known, &handle.aim);
+    let on_toggle = {
+        let (handle, known, chosen) = (handle.clone(), known.to_vec(), chosen.clone());
+        move |topic: &'static Topic, is_on| {
+            let chosen = toggled(&known, &chosen, topic, is_on);
+            // All of them means those of a later release, too.
+            let chosen = if chosen.len() == known.len() { Vec::new() } else { chosen };
+            handle.set_aim(chosen.iter().map(|topic| topic.id.to_owned()).collect());
+        }
+    };
+    html! {
+        <details class="choosing">
+            <summary>{ format!("New cards come from {} of {} topics", chosen.len(), known.len()) }</summary>
+            { topic_boxes(known, &chosen, on_toggle) }
+        </details>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct ExamFieldProps {
+    handle: ProgressHandle,
+    today: Day,
+}
+
+/// The day of an exam, if there is one to come.
+#[component]
+fn ExamField(ExamFieldProps { handle, today }: &ExamFieldProps) -> Html {
+    // What is no such day yet, and the day that it was typed over. Each rendering writes the field, and would take it
+    // away. A day from elsewhere, such as another tab, may do so.
+    let draft = use_state(|| None::<(String, Option<Day>)>);
+    let exam = handle.progress.pace.exam.filter(|exam| exam > today);
+    let typed = (*draft).clone().filter(|(_, over)| *over == exam).map(|(typed, _)| typed);
+    let value = typed.or_else(|| exam.map(|exam| exam.to_string()));
+    let handle = handle.clone();
+    let onchange = Callback::from(move |event: Event| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        // The browser knows what is half typed, and what lies before `min`.
+        let (value, is_valid) = (field.value(), field.check_validity());
+        if is_valid {
+            set_pace(&handle, |pace| pace.exam = Day::parse(&value));
+        } else if !value.is_empty() && !value.starts_with('0') {
+            // It says so itself, but not while a year is being typed, which begins as 0002.
+            field.report_validity();
+        }
+        draft.set((!is_valid).then_some((value, exam)));
+    });
+    html! {
+        <label class="field">
+            <span>{ "Day of your exam" }</span>
+            <input type="date" min={today.plus(1).to_string()} {value} {onchange} />
+        </label>
+    }
+}
+
+/// What an exam to come makes of the day.
+fn exam_plan(schedule: &Schedule) -> Option<String> {
+    let days = schedule.pace.exam?.since(schedule.today);
+    let (when, n_new) = (when(days), schedule.new_today);
+    (days > 0).then(|| match (schedule.back, schedule.is_exam_too_near()) {
+        (Some(_), _) => format!("Your exam is {when}. New cards come again once you have caught up."),
+        (None, true) => format!(
+            "Your exam is {when}. That is too soon to see every card: {n_new} are new today. Fewer topics help."
+        ),
+        (None, false) => format!(
+            "Your exam is {when}. To see every card before it, {n_new} are new today. Until then this holds in place of \
+             “New cards a day”."
+        ),
+    })
+}

@@ -1,0 +1,40 @@
+//! The labs as a lecturer chooses among them: how long each takes, what it teaches, and the way to the hall's screen.
+
+use yew::prelude::*;
+
+use crate::content::{GUIDES, Guide, LABS, Lab};
+use crate::platform::browser;
+use crate::platform::navigation::Link;
+use crate::platform::route::Route;
+use crate::ui::presenter_link;
+
+/// The story of each lab, before a lecture hall. A press also asks for the whole screen.
+pub fn halls() -> Html {
+    let onclick = Callback::from(|event: MouseEvent| {
+        let is_followed = event.default_prevented();
+        if is_followed {
+            browser::fill_screen(true);
+        }
+    });
+    html! {
+        <>
+            <ul class="halls" {onclick}>{ for LABS.iter().zip(GUIDES).map(hall) }</ul>
+            <p class="hint">{ "The minutes are our estimate for the story, a vote and a short discussion." }</p>
+        </>
+    }
+}
+
+fn hall((lab, guide): (&'static Lab, &Guide)) -> Html {
+    html! {
+        <li key={lab.id}>
+            <Link to={Route::Lab(lab)} query={presenter_link::with("", Some("1"))}>{ lab.title }</Link>
+            <small>{ format!(" {} minutes", guide.minutes) }</small>
+            <details>
+                <summary>{ lab.question }</summary>
+                <p><b>{ "Aim: " }</b>{ guide.aim }</p>
+                <p><b>{ "Students often believe: " }</b>{ format!("“{}”", guide.belief) }</p>
+                <p><b>{ "Ask: " }</b>{ guide.ask }</p>
+            </details>
+        </li>
+    }
+}

@@ -1,0 +1,186 @@
+//! What the home page says to somebody who has answered cards: what is due, how long it takes, and how far the exam is.
+//! After a break it shows how the cards that wait are spread over the next days.
+//!
+//! It counts by memories, so it is in the part of the program that studies, and comes when the page stands.
+
+use yew::prelude::*;
+
+use super::due::{learnt, schedule};
+use crate::content::{self, Topic};
+use crate::platform::browser;
+use crate::platform::navigation::Link;
+use crate::platform::route::Route;
+use crate::study::decks::use_deck_keeper;
+use crate::study::progress::{Progress, Standing, use_progress};
+use crate::study::scheduler::{Day, Moment, Schedule, minutes};
+use crate::ui::format::counted;
+use crate::ui::lazy::later;
+use crate::ui::widgets::nothing;
+use crate::viz::chart::heatmap::date_name;
+
+later! { pub static BACK: () = studying::coming_back(back); }
+
+fn back(_: &()) -> Html {
+    html! { <Back /> }
+}
+
+/// How many days the plan after a break shows.
+const N_DAYS: u32 = 4;
+/// How many cards stand on each other in the picture of a day.
+const N_ROWS: usize = 4;
+
+/// What waits for the student.
+#[component]
+fn Back() -> Html {
+    let handle = use_progress();
+    let topics = use_deck_keeper().all_topics();
+    let now = use_state(browser::moment);
+    let schedule = schedule(&topics, &handle.aim, &handle.progress, *now);
+    let plan = schedule.plan(|_| true);
+    let n_today = plan.queue.len();
+    let time = counted(minutes(&handle.progress, n_today) as usize, "minute");
+    html! {
+        <div class="coming-back">
+            <section class="due">
+                if plan.n_waiting > 0 {
+                    <h1 tabindex="-1">{ format!("Welcome back. {n_today} today, the rest over the next days.") }</h1>
+                    { days(&schedule) }
+                    <p class="lead">{ "New cards wait until you have caught up." }</p>
+                } else if n_today > 0 {
+                    <h1 tabindex="-1">{ format!("{} today. {}.", counted(n_today, "card"), time) }</h1>
+                    <p class="lead">{ parts(&handle.progress, &plan.queue) }</p>
+                } else {
+                    <h1 tabindex="-1">{ "Done for today." }</h1>
+                    <p class="lead">{ tomorrow(&topics, &handle.aim, &handle.progress, *now) }</p>
+                }
+                if n_today > 0 {
+                    <p class="row">
+                        <Link to={Route::Study} class="button primary">{ "Start" }</Link>
+                        if plan.n_waiting > 0 {
+                            <span class="meta">{ &time }</span>
+                        }
+                    </p>
+                }
+            </section>
+            { until_exam(&schedule, &learnt(&topics, &handle.aim)) }
+            <p class="onwards">
+                <a href="#map">{ "All topics" }</a>
+                <Link to={Route::Tonight}>{ "Interview tonight?" }</Link>
+                <Link to={Route::Cards}>{ "Cards without a plan" }</Link>
+            </p>
+        </div>
+    }
+}
+
+/// What today's cards are: known, missed, or new, and of which topics.
+fn parts(progress: &Progress, queue: &[&str]) -> String {
+    let standings = progress.standings(queue);
+    let count = |is_meant: fn(&Standing) -> bool| standings.iter().filter(|standing| is_meant(standing)).count();
+    let (n_missed, n_new) = (count(|it| *it == Standing::Missed), count(|it| *it == Standing::New));
+    let n_seen = queue.len() - n_missed - n_new;
+    let mut topics: Vec<&str> = Vec::new();
+    for (card, _) in queue.iter().zip(&standings).filter(|(_, standing)| **standing == Standing::New) {
+        let title = content::topic_of_card(card).map_or("", |topic| topic.title);
+        if !topics.contains(&title) {
+            topics.push(title);
+        }
+    }
+    let new = format!("{n_new} new on {}", listed(&topics));
+    let parts = [(n_seen, format!("{n_seen} to repeat")), (n_missed, format!("{n_missed} you missed")), (n_new, new)];
+    let parts: Vec<&str> = parts.iter().filter(|(n, _)| *n > 0).map(|(_, part)| part.as_str()).collect();
+    listed(&parts) + "."
+}
+
+/// `a`, `a and b`, `a, b and c`.
+fn listed(parts: &[&str]) -> String {
+    match parts {
+        [] => String::new(),
+        [one] => (*one).to_owned(),
+        [first @ .., last] => format!("{} and {last}", first.join(", ")),
+    }
+}
+
+fn tomorrow(topics: &[&'static Topic], aim: &[String], progress: &Progress, now: Moment) -> String {
+    match schedule(topics, aim, progress, now.tomorrow()).plan(|_| true).queue.len() {
+        0 => "Nothing is due tomorrow either.".to_owned(),
+        n => format!("Tomorrow, {}, {}.", counted(n, "card"), counted(minutes(progress, n) as usize, "minute")),
+    }
+}
+
+/// How many cards the next days bring, each a small square: solid for today.
+fn days(schedule: &Schedule) -> Html {
+    let day = |(ahead, [n_due, n_new]): (u32, [usize; 2])| {
+        let n = n_due + n_new;
+        let name = if ahead == 0 { "Today" } else { weekday(schedule.today.plus(ahead)) };
+        let square = |at: usize| {
+            let (x, y) = (at / N_ROWS * 17 + 2, (N_ROWS - 1 - at % N_ROWS) * 17 + 2);
+            format!("M{x} {y}h13v13h-13z")
+        };
+        let width = n.div_ceil(N_ROWS) * 17 + 2;
+        html! {
+            <li key={ahead}>
+                <svg class={if ahead == 0 { "today" } else { "" }} width={width.to_string()} height="70"
+                    viewBox={format!("0 0 {width} 70")} aria-hidden="true">
+                    <path d={(0..n).map(square).collect::<String>()} />
+                </svg>
+                <strong>{ name }</strong>
+                <span class="meta">{ counted(n, "card") }</span>
+            </li>
+        }
+    };
+    html! { <ol class="next-days">{ for (0..).zip(schedule.forecast(N_DAYS)).map(day) }</ol> }
+}
+
+fn weekday(day: Day) -> &'static str {
+    ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"][day.weekday()]
+}
+
+/// The days until the exam, a stroke each, and whether every card will be seen by then.
+fn until_exam(schedule: &Schedule, learnt: &[&'static Topic]) -> Html {
+    let n_days = schedule.pace.exam.map_or(0, |exam| exam.since(schedule.today));
+    let Some(exam) = schedule.pace.exam.filter(|_| n_days > 0) else { return nothing() };
+    const WIDTH: u32 = 560;
+    let x = |at: u32| 6 + at * (WIDTH - 12) / n_days;
+    // More strokes than this are a grey bar.
+    let step = n_days.div_ceil(100);
+    let stroke = |at: u32| format!("M{} 30V{}", x(at), if (at / step).is_multiple_of(5) { 14 } else { 20 });
+    let strokes: String = (1..n_days).filter(|at| at.is_multiple_of(step)).map(stroke).collect();
+    let (n_seen, n_cards) = schedule.n_seen();
+    let topics: Vec<&str> = learnt.iter().map(|topic| topic.title).collect();
+    let topics = if topics.len() > 4 { counted(topics.len(), "topic") } else { listed(&topics) };
+    let days = format!("{} until your exam", counted(n_days as usize, "day"));
+    html! {
+        <section class="until-exam">
+            <h2>{ &days }</h2>
+            <svg viewBox={format!("0 0 {WIDTH} 34")} aria-hidden="true">
+                <path d={format!("{strokes}M6 30H{}", WIDTH - 6)} />
+                <path class="today" d="M6 30V4" />
+                <path class="flag" d={format!("M{} 30V4h-18l5 5.5-5 5.5h18z", WIDTH - 6)} />
+            </svg>
+            <p class="meta">
+                { format!("{}, on {topics}. You have seen {n_seen} of {}. ", date_name(exam), counted(n_cards, "card")) }
+                if schedule.is_exam_too_near() {
+                    { "There are too many for the time that is left. Fewer topics help. " }
+                }
+                <Link to={Route::Progress}>{ "Change" }</Link>
+            </p>
+        </section>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_days_cards_are_told_by_what_they_are() {
+        let [first, second, third] = [0, 1, 2].map(|at| content::card_ids("cap")[at]);
+        let text = format!("faultline-progress,2\n{first},1,again,choice,,0\n{second},2,good,choice,,0\n");
+        let (progress, _) = Progress::parse(&text).expect("answers");
+        assert_eq!(
+            parts(&progress, &[first, second, third]),
+            "1 to repeat, 1 you missed and 1 new on CAP and consistency."
+        );
+        assert_eq!(parts(&progress, &[second]), "1 to repeat.");
+    }
+}

@@ -1,0 +1,21 @@
+//! The browser platform: everything that connects the app to its host, and knows nothing about labs or cards.
+//!
+//! - [`query`], `query_values`, [`permalink`]: the query string, which holds a page's state
+//! - [`route`], [`navigation`], [`embed`]: paths, client-side navigation, and running inside an iframe
+//! - `browser`: fallible wrappers around web-sys
+//! - `loader`: lazy loading of chunks, text bundles and style sheets
+//! - [`jobs`]: long computations, time-sliced on the main thread or run in Web Workers
+//! - `file_import`: decoding and parsing the files that users open
+//! - [`local_date`]: calendar days in the user's time zone
+
+pub(crate) mod browser;
+pub mod embed;
+pub(crate) mod file_import;
+pub mod jobs;
+pub(crate) mod loader;
+pub mod local_date;
+pub mod navigation;
+pub mod permalink;
+pub mod query;
+pub(crate) mod query_values;
+pub mod route;

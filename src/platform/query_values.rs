@@ -1,0 +1,221 @@
+//! Values as links and fields hold them: how each is read, and what to say where it cannot be.
+
+use faultline_model::decimal::Decimal;
+use faultline_model::maths::latency::Latency;
+use faultline_model::step::{BadStep, Step, parse_steps, write_steps};
+use faultline_model::tick::{Tick, parse_duration};
+
+use crate::platform::query::{Fields, shortened};
+
+/// The greatest seed that a link carries: one that every language's numbers hold.
+pub const SEED_MAX: u64 = u64::MAX >> 11;
+
+/// Reads a percentage from 0 to 100, with or without its sign.
+///
+/// # Errors
+/// What was expected.
+pub fn parse_percent(text: &str) -> Result<Decimal, String> {
+    let figures = text.trim().trim_end_matches('%').trim_end().replace(',', ".");
+    let number: Decimal = figures.parse().map_err(|error| format!("{error}"))?;
+    match number.complement(100) {
+        Some(_) => Ok(number),
+        None => Err(format!("expected a percentage from 0 to 100, such as 99.9, not `{}`", shortened(text))),
+    }
+}
+
+/// Reads a seed.
+///
+/// # Errors
+/// What was expected.
+pub fn parse_seed(text: &str) -> Result<u64, String> {
+    let seed = text.trim().parse().ok().filter(|seed| *seed <= SEED_MAX);
+    seed.ok_or_else(|| format!("expected a whole number such as 7, not `{}`", shortened(text)))
+}
+
+/// Reads a whole number between two limits.
+///
+/// # Errors
+/// What was expected.
+pub fn parse_count(text: &str, min: u8, max: u8) -> Result<u8, String> {
+    let count = text.trim().parse().ok().filter(|count| (min..=max).contains(count));
+    count.ok_or_else(|| format!("expected a number from {min} to {max}, not `{}`", shortened(text)))
+}
+
+/// Reads a whole number between two limits that may be large: `20000`, `20,000`, `20.000`, `20k`, `1.5M`.
+///
+/// # Errors
+/// What was expected.
+pub fn parse_whole(text: &str, min: u32, max: u32) -> Result<u32, String> {
+    whole(text)
+        .filter(|number| (min..=max).contains(number))
+        .ok_or_else(|| format!("expected a whole number from {min} to {max}, not `{}`", shortened(text)))
+}
+
+fn whole(text: &str) -> Option<u32> {
+    let figures: String = text.chars().filter(|c| !matches!(c, ' ' | '\u{a0}' | '\'' | '’')).collect();
+    let (figures, mut n_zeros) = match figures.strip_suffix(['k', 'K']) {
+        Some(figures) => (figures, 3_usize),
+        None => figures.strip_suffix('M').map_or((figures.as_str(), 0), |figures| (figures, 6)),
+    };
+    let mut parts = figures.split([',', '.']);
+    let mut digits = parts.next().filter(|first| !first.is_empty())?.to_owned();
+    while let Some(part) = parts.next() {
+        // Three digits are thousands; fewer are decimals, which only a unit makes whole.
+        if part.len() != 3 {
+            n_zeros = n_zeros.checked_sub(part.len()).filter(|_| !part.is_empty() && parts.next().is_none())?;
+        }
+        digits += part;
+    }
+    (digits + &"0".repeat(n_zeros)).parse().ok()
+}
+
+/// Reads how long messages take.
+///
+/// # Errors
+/// What was expected.
+pub fn parse_latency(text: &str) -> Result<Latency, String> {
+    text.parse().map_err(|error| format!("{error}"))
+}
+
+/// Reads a duration between two limits.
+///
+/// # Errors
+/// What was expected.
+pub fn parse_span(text: &str, min: Tick, max: Tick) -> Result<Tick, String> {
+    // A comma before three digits may stand between thousands: that is asked back.
+    let is_decimal = text
+        .split_once(',')
+        .is_some_and(|(_, after)| after.find(|c: char| !c.is_ascii_digit()).is_some_and(|n_digits| n_digits != 3));
+    let mut typed = if is_decimal { text.replace(',', ".") } else { text.to_owned() };
+    // The steps of a run count milliseconds, so a number alone is one of them here too.
+    if typed.trim().ends_with(|c: char| c.is_ascii_digit()) {
+        typed = format!("{} ms", typed.trim());
+    }
+    match parse_duration(&typed) {
+        Ok(span) if (min..=max).contains(&span) => Ok(span),
+        Ok(_) => {
+            Err(format!("expected a duration from {} to {}, not `{}`", min.compact(), max.compact(), shortened(text)))
+        }
+        Err(_) => Err(format!("expected a time such as 10ms or 2s, not `{}`", shortened(text))),
+    }
+}
+
+/// How often replicas may compare themselves.
+pub const SYNC: (Tick, Tick) = (Tick(5_000), Tick(10_000_000));
+
+/// Reads how often replicas compare themselves, or `off` for never.
+///
+/// # Errors
+/// What was expected.
+pub fn parse_sync(text: &str) -> Result<Option<Tick>, String> {
+    match text.trim() {
+        "off" => Ok(None),
+        text => parse_span(text, SYNC.0, SYNC.1).map(Some),
+    }
+}
+
+/// How often replicas compare themselves, as it is typed.
+pub fn show_sync(sync: &Option<Tick>) -> String {
+    sync.map_or_else(|| "off".to_owned(), Tick::compact)
+}
+
+/// Reads a text of our own, which is in the notation. Not by `expect`: that would print any error that the model knows,
+/// and bring the printing of all of them into the program.
+pub fn ours<T: std::str::FromStr>(text: &str) -> T {
+    let Ok(value) = text.parse() else { unreachable!("a text of ours is in the notation") };
+    value
+}
+
+/// A few words of a link, each with what it stands for.
+pub type Choices<T> = &'static [(&'static str, T)];
+
+/// Reads one of a few words.
+///
+/// # Errors
+/// What was expected.
+pub fn parse_choice<T: Copy>(text: &str, choices: Choices<T>) -> Result<T, String> {
+    let found = choices.iter().find(|(word, _)| *word == text);
+    found.map(|(_, choice)| *choice).ok_or_else(|| {
+        let words: Vec<&str> = choices.iter().map(|(word, _)| *word).collect();
+        format!("expected {}, not `{}`", words.join(", "), shortened(text))
+    })
+}
+
+/// Takes one of a few words out of a link's fields: what it stands for.
+pub fn take_choice<T: Copy + PartialEq>(fields: &mut Fields, key: &str, default: T, choices: Choices<T>) -> T {
+    let Some(text) = fields.take_text(key) else { return default };
+    parse_choice(&text, choices).unwrap_or_else(|why| {
+        fields.note(key, format!("{why}; used {} instead", choice_word(default, choices)));
+        default
+    })
+}
+
+/// The word of a choice.
+pub fn choice_word<T: PartialEq>(value: T, choices: Choices<T>) -> &'static str {
+    choices.iter().find(|(_, choice)| *choice == value).map_or("", |(word, _)| word)
+}
+
+/// A bad step and its fix.
+pub fn said_of(bad: &BadStep) -> String {
+    format!("step {}, `{}`: {}", bad.line, shortened(&bad.text), bad.error)
+}
+
+/// The pair of the steps for a link, unless they are the default.
+pub fn steps_pair(steps: &[Step], default: &str) -> Option<String> {
+    let text = write_steps(steps);
+    (text != write_steps(&parse_steps(default).0)).then_some(text)
+}
+
+/// A percentage as millionths, for chances that are drawn.
+pub fn millionths(percent: Decimal) -> u32 {
+    let ppm = u128::from(percent.digits()) * 10_000 / percent.unit();
+    u32::try_from(ppm).unwrap_or(1_000_000).min(1_000_000)
+}
+
+/// How many clients the steps need, and at least so many.
+pub fn n_clients(steps: &[Step], at_least: u8) -> u8 {
+    use faultline_model::ids::{CLIENTS_MAX, Endpoint};
+    use faultline_model::step::{Action, Links, Wait};
+    let of_links = |links: &Links| {
+        let mut most = 0;
+        faultline_model::network::each(links, &mut |from, to| {
+            for end in [from, to] {
+                if let Endpoint::Client(client) = end {
+                    most = most.max(client + 1);
+                }
+            }
+        });
+        most
+    };
+    let needed = |step: &Step| match &step.deed {
+        Action::Ask(ask) => ask.client + 1,
+        Action::Partition(links) | Action::Hold(Wait::Links(links)) => of_links(links),
+        _ => 0,
+    };
+    steps.iter().map(needed).fold(at_least, u8::max).min(CLIENTS_MAX)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn large_numbers_are_read_as_people_write_them() {
+        let table = [("7", 7), ("20,000", 20_000), ("20k", 20_000), ("1 M", 1_000_000), (" 12 ", 12)];
+        let table = table.into_iter().chain([("1.5k", 1_500), ("1,5k", 1_500), ("20.000", 20_000), ("20'000", 20_000)]);
+        for (text, number) in table {
+            assert_eq!(parse_whole(text, 1, 1_000_000), Ok(number), "{text}");
+        }
+        for text in ["", "k", "-1", "2M", "1.5", "1.2345k", "1.5.5k", "0", "99999M", "é"] {
+            assert!(parse_whole(text, 1, 1_000_000).is_err(), "{text}");
+        }
+    }
+
+    #[test]
+    fn a_comma_may_stand_before_the_decimals() {
+        assert_eq!(parse_percent("99,95 %").map(|percent| percent.to_string()), Ok("99.95".to_owned()));
+        let span = |text| parse_span(text, Tick::ZERO, Tick::MINUTE);
+        assert_eq!((span("1,5 s"), span("10 ms")), (Ok(Tick(1_500_000)), Ok(Tick(10_000))));
+        assert!(span("1,500 ms").is_err());
+    }
+}

@@ -1,0 +1,198 @@
+//! Changing a deck in the page: another question or answer for a card, a card more, a card less.
+//!
+//! Each change is made to the deck as the browser keeps it at that moment, so two tabs may change one deck. Nothing
+//! that was written is lost: if another tab has changed the same text or removed the card, both versions stay.
+//!
+//! A card keeps its id, whatever its texts say, and so what the student knows of it.
+
+use super::card_draft::{Draft, Field};
+use super::{ID_MAX, N_CARDS_MAX, OwnDeck, Place, slug};
+
+/// The texts that can be changed, by their names in a table.
+const QUESTION_AND_ANSWER: [&str; 2] = ["question", "answer"];
+
+/// One change.
+#[derive(Debug, Clone, PartialEq)]
+pub enum Edit {
+    /// Gives a card, which is here as it was when the typing began, another question or answer.
+    Rewrite(Draft, [String; 2]),
+    /// Adds a card with a question and an answer.
+    Add([String; 2]),
+    /// Takes the card of an id away.
+    Remove(String),
+    /// Puts a card back to its place.
+    PutBack(usize, Draft),
+}
+
+/// What came of it, as a sentence; or the fault and its fix, as the end of one. After a fault the deck is as it was.
+pub type Edited = Result<&'static str, String>;
+
+const SAVED: &str = "Saved.";
+const ADDED: &str = "Card added at the end of the deck.";
+const REMOVED: &str = "Card removed.";
+const BOTH: &str = "Another tab has changed this card, too. Its version stays, and yours is a new card at the end.";
+const PUT_BACK: &str = "The card is back.";
+const BACK: &str = "Another tab has removed this card. It is back, at the end of the deck.";
+
+impl Edit {
+    /// Makes the change.
+    ///
+    /// # Errors
+    /// See [`Edited`].
+    pub fn apply(&self, deck: &mut OwnDeck) -> Edited {
+        match self {
+            Edit::Rewrite(before, texts) => rewrite(deck, before, texts),
+            Edit::Add(texts) => {
+                let card = Draft::read(&fields(texts), Place::default()).map_err(|fault| fault.what)?;
+                add(deck, deck.cards.len(), card)?;
+                Ok(ADDED)
+            }
+            Edit::Remove(id) => {
+                deck.cards.retain(|card| card.id != *id);
+                Ok(REMOVED)
+            }
+            Edit::PutBack(at, card) => {
+                add(deck, *at, card.clone())?;
+                Ok(PUT_BACK)
+            }
+        }
+    }
+}
+
+fn rewrite(deck: &mut OwnDeck, before: &Draft, texts: &[String; 2]) -> Edited {
+    let Some(at) = deck.cards.iter().position(|card| card.id == before.id) else {
+        add(deck, deck.cards.len(), with(before, texts)?)?;
+        return Ok(BACK);
+    };
+    let (was, is) = (texts_of(before), texts_of(&deck.cards[at]));
+    let is_changed = |n: usize| texts[n] != was[n];
+    if (0..2).any(|n| is_changed(n) && was[n] != is[n] && texts[n] != is[n]) {
+        add(deck, deck.cards.len(), with(&deck.cards[at], texts)?)?;
+        return Ok(BOTH);
+    }
+    let texts = std::array::from_fn(|n| if is_changed(n) { texts[n].clone() } else { is[n].to_owned() });
+    deck.cards[at] = with(&deck.cards[at], &texts)?;
+    Ok(SAVED)
+}
+
+/// The texts of a card that can be changed.
+pub fn texts_of(card: &Draft) -> [&str; 2] {
+    [&card.prompt, &card.answer]
+}
+
+fn fields(texts: &[String; 2]) -> Vec<Field> {
+    let field =
+        |(name, text): (&'static str, &String)| Field { name, n: 0, text: text.clone(), place: Place::default() };
+    QUESTION_AND_ANSWER.into_iter().zip(texts).map(field).collect()
+}
+
+/// A card with other texts.
+fn with(card: &Draft, texts: &[String; 2]) -> Result<Draft, String> {
+    let others = card.fields().into_iter().filter(|field| !QUESTION_AND_ANSWER.contains(&field.name));
+    let fields: Vec<Field> = others.chain(fields(texts)).collect();
+    Draft::read(&fields, Place::default()).map_err(|fault| fault.what)
+}
+
+/// Adds a card, under an id that no other has.
+fn add(deck: &mut OwnDeck, at: usize, card: Draft) -> Result<(), String> {
+    if deck.cards.len() == N_CARDS_MAX {
+        return Err(format!("a deck has at most {N_CARDS_MAX} cards; put this card into another"));
+    }
+    let is_free = |id: &String| deck.cards.iter().all(|card| card.id != *id);
+    // Cut, so that the number has room.
+    let numbered = (2..).map(|n| slug(&format!("{:.50}-{n}", card.id), ID_MAX));
+    let id = std::iter::once(card.id.clone()).chain(numbered).find(is_free).unwrap_or_default();
+    deck.cards.insert(at.min(deck.cards.len()), Draft { id, ..card });
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::study::decks::csv;
+
+    fn deck() -> OwnDeck {
+        let table = "id,question,answer,wrong 1,unit\na,Is it?,Yes,No,\nb,How many?,3,,count\nc,Why?,So,,\n";
+        csv::kept(table).into_deck("x.csv", 0)
+    }
+
+    fn texts(question: &str, answer: &str) -> [String; 2] {
+        [question, answer].map(str::to_owned)
+    }
+
+    /// What came of some changes, and the deck in the end.
+    fn check(edits: &[Edit], expected_message: &str, cards: &str) {
+        let mut deck = deck();
+        let mut edited = Ok("");
+        for edit in edits {
+            edited = edit.apply(&mut deck);
+        }
+        assert_eq!(edited.unwrap_or_else(|fault| Box::leak(fault.into_boxed_str())), expected_message);
+        let card = |card: &Draft| format!("{} {} {}", card.id, card.prompt, card.answer);
+        assert_eq!(deck.cards.iter().map(card).collect::<Vec<_>>().join(" · "), cards);
+        assert_eq!(csv::kept(&csv::write(&deck.cards)).cards, deck.cards, "it is kept as it is");
+    }
+
+    #[test]
+    fn a_card_keeps_its_id_and_all_that_was_not_changed() {
+        let mut deck = deck();
+        let edit = Edit::Rewrite(deck.cards[0].clone(), texts(" Is it\nso? ", "Yes"));
+        assert_eq!(edit.apply(&mut deck), Ok(SAVED));
+        assert_eq!(csv::write(&deck.cards[..1]), "id,question,answer,wrong 1\na,\"Is it\nso?\",Yes,No\n");
+    }
+
+    #[test]
+    fn cards_are_added_removed_and_put_back() {
+        let [a, _, c] = deck().cards.try_into().expect("three cards");
+        let new = Edit::Add(texts("New?", "Yes"));
+        check(&[Edit::Remove("b".into())], REMOVED, "a Is it? Yes · c Why? So");
+        check(&[Edit::Remove("a".into()), Edit::PutBack(0, a)], PUT_BACK, "a Is it? Yes · b How many? 3 · c Why? So");
+        check(
+            &[Edit::Remove("b".into()), Edit::Remove("a".into()), new.clone(), Edit::PutBack(9, c), new],
+            ADDED,
+            "c Why? So · q-k4g182f New? Yes · c-2 Why? So · q-k4g182f-2 New? Yes",
+        );
+    }
+
+    #[test]
+    fn what_is_wrong_is_said_and_changes_nothing() {
+        let cards = deck().cards;
+        let rewrite =
+            |at: usize, question: &str, answer: &str| Edit::Rewrite(cards[at].clone(), texts(question, answer));
+        let all = "a Is it? Yes · b How many? 3 · c Why? So";
+        check(&[rewrite(2, " ", "So")], "it has no question; write one", all);
+        check(&[rewrite(2, "Why?", "")], "it has no answer; write one", all);
+        check(&[rewrite(0, "Is it?", "No")], "this wrong answer is the same as another answer; change it", all);
+        let mut deck = deck();
+        let fault = rewrite(1, "How many?", "many").apply(&mut deck).expect_err("no number");
+        assert!(fault.starts_with("the answer is no number of that unit"), "{fault}");
+        deck.cards = (0..N_CARDS_MAX).map(|n| Draft { id: format!("x{n}"), ..cards[2].clone() }).collect();
+        let fault = Edit::Add(texts("New?", "Yes")).apply(&mut deck).expect_err("too many");
+        assert!(fault.contains("at most 2000 cards"), "{fault}");
+    }
+
+    #[test]
+    fn two_tabs_change_one_deck_and_no_text_is_lost() {
+        let [_, b, c] = deck().cards.try_into().expect("three cards");
+        let of = |card: &Draft, question: &str, answer: &str| Edit::Rewrite(card.clone(), texts(question, answer));
+        // One changes the question and one the answer.
+        check(
+            &[of(&c, "Why not?", "So"), of(&c, "Why?", "Because")],
+            SAVED,
+            "a Is it? Yes · b How many? 3 · c Why not? Because",
+        );
+        // Both write the same.
+        check(
+            &[of(&c, "Why not?", "So"), of(&c, "Why not?", "So")],
+            SAVED,
+            "a Is it? Yes · b How many? 3 · c Why not? So",
+        );
+        // Both change the answer.
+        check(
+            &[of(&b, "How many?", "4"), of(&b, "How many?", "5")],
+            BOTH,
+            "a Is it? Yes · b How many? 4 · c Why? So · b-2 How many? 5",
+        );
+        check(&[Edit::Remove("b".into()), of(&b, "How many?", "5")], BACK, "a Is it? Yes · c Why? So · b How many? 5");
+    }
+}

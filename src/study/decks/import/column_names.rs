@@ -1,0 +1,146 @@
+//! What the columns of a table are, by what people and other programs call them.
+
+use crate::platform::file_import::delimited::Row;
+use crate::platform::query::shortened;
+use crate::study::decks::card_draft::NAMES;
+use crate::study::decks::csv::Column;
+
+/// An answer to choose from. Another column says which of them is right ([`super::options`]).
+pub const OPTION: &str = "option #";
+
+/// What people call the columns, without spaces and signs and in the order of [`NAMES`].
+const CALLED: [&str; NAMES.len()] = [
+    "id",
+    "question questiontext q front prompt term frage fragetext begriff vorderseite pregunta domanda",
+    "answer back definition rightanswer correctanswer correct solution antwort richtig richtigeantwort lsung rckseite \
+     respuesta rponse risposta",
+    "why explanation answerexplanation feedback note notes because erklrung",
+    "wrong wronganswer incorrect incorrectanswer distractor falsch falscheantwort",
+    "whywrong",
+    "belief",
+    "step schritt",
+    "unit einheit",
+    "tolerance toleranz",
+    "lab",
+    "scenario",
+    "topic tags deck category",
+    "kind type questiontype",
+];
+
+/// What people call answers to choose from, with a number or a letter behind it.
+const OPTIONS: &str = "option choice alternative answer answeroption answerchoice possibleanswer antwort antwortoption \
+                       antwortmglichkeit respuesta rponse risposta";
+
+/// How many columns that nobody here needs are named.
+const N_NAMED: usize = 4;
+
+/// The columns by their names.
+pub fn of(row: &Row) -> Vec<Column> {
+    let mut columns: Vec<Column> = Vec::new();
+    row.iter().for_each(|(name, _)| columns.push(of_name(name, &columns)));
+    let is_option = |column: &Column| matches!(column, Some((OPTION, _)));
+    // Nobody chooses from one: it is the answer, such as `A` beside `Q`.
+    if let [at] = columns.iter().enumerate().filter(|(_, it)| is_option(it)).map(|(at, _)| at).collect::<Vec<_>>()[..] {
+        let answer = Some(("answer", 0));
+        columns[at] = answer.filter(|_| !columns.contains(&answer));
+    }
+    columns
+}
+
+/// What a name means; the second `wrong answer` is `wrong 2`.
+pub fn of_name(name: &str, before: &[Column]) -> Column {
+    let name = name.trim().trim_start_matches("#columns:").to_ascii_lowercase();
+    // Other programs say more in it: `Answer 3 - max 75 characters`, `Answer 4 (Optional)`.
+    let bare = name.split(" - ").next().unwrap_or(&name);
+    let bare = bare.split(" (").next().unwrap_or(bare).trim_end_matches("(s)");
+    let mut letters: String = bare.chars().filter(char::is_ascii_lowercase).collect();
+    let digits: String = bare.chars().filter(char::is_ascii_digit).collect();
+    let last = bare.rsplit(|letter: char| !letter.is_alphanumeric()).next().unwrap_or_default();
+    let mut n = digits.parse().ok();
+    if let (None, &[letter @ b'a'..=b'h']) = (n, last.as_bytes()) {
+        n = Some(usize::from(letter - b'a') + 1);
+        letters.pop();
+    }
+    let is_in = |known: &str| known.split(' ').any(|known| known == letters);
+    let is_taken = |column: &(&'static str, usize)| before.contains(&Some(*column));
+    if let Some(n) = n.filter(|n| *n > 0 && (is_in(OPTIONS) || letters.is_empty() && bare.len() == 1)) {
+        return Some((OPTION, n)).filter(|column| !is_taken(column));
+    }
+    let at = CALLED.iter().position(|called| is_in(called))?;
+    let n_before = before.iter().flatten().filter(|(known, _)| *known == NAMES[at]).count();
+    let n = if NAMES[at].ends_with('#') { n.unwrap_or(n_before + 1) } else { 0 };
+    Some((NAMES[at], n)).filter(|column| !is_taken(column))
+}
+
+/// Whether they are those of cards.
+pub fn are_of_cards(columns: &[Column]) -> bool {
+    let has = |name: &str| columns.iter().flatten().any(|(known, _)| *known == name);
+    has("question") && ["answer", "step #", OPTION].into_iter().any(has)
+}
+
+/// What to say of the columns that nobody here needs.
+pub fn left_out(row: &Row, columns: &[Column]) -> Option<String> {
+    let is_unknown = |(column, (name, _)): &(&Column, &(String, _))| column.is_none() && !name.trim().is_empty();
+    let unknown = columns.iter().zip(row).filter(is_unknown);
+    let names: Vec<String> = unknown.map(|(_, (name, _))| format!("“{}”", shortened(name.trim()))).collect();
+    match &names[..] {
+        [] => None,
+        [name] => Some(format!("The column {name} was left out.")),
+        [.., last] if names.len() <= N_NAMED => {
+            Some(format!("The columns {} and {last} were left out.", names[..names.len() - 1].join(", ")))
+        }
+        _ => {
+            let n_more = names.len() - N_NAMED;
+            Some(format!("The columns {} and {n_more} more were left out.", names[..N_NAMED].join(", ")))
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::study::decks::Place;
+
+    /// What the names between commas mean.
+    fn check(names: &str, expect: &str) {
+        let row: Row = names.split(',').map(|name| (name.to_owned(), Place::default())).collect();
+        let columns = of(&row);
+        let shown = columns.iter().map(|column| match column {
+            None => "-".to_owned(),
+            Some((name, n)) => name.replace('#', &n.to_string()),
+        });
+        assert_eq!(shown.collect::<Vec<_>>().join(","), expect, "{names}");
+    }
+
+    #[test]
+    fn columns_are_known_by_what_people_call_them() {
+        check("ID,Question,Right answer,Wrong1,wrong_2", "id,question,answer,wrong 1,wrong 2");
+        check("Frage,Antwort,Falsch,Falsch", "question,answer,wrong 1,wrong 2");
+        check("Q,A", "question,answer");
+        check("Question,Answer 1,Wrong 1", "question,answer,wrong 1");
+        check("Nr.,#,Kapitel,Front,Back", "-,-,-,question,answer");
+    }
+
+    #[test]
+    fn answers_to_choose_from_have_a_number_or_a_letter() {
+        check("Question,Option A,Option B,Correct", "question,option 1,option 2,answer");
+        check("Frage,Antwort 1,Antwort 2,Richtige Antwort", "question,option 1,option 2,answer");
+        check("Question,A,B,C,D,Answer", "question,option 1,option 2,option 3,option 4,answer");
+        check(
+            "Question - max 99 letters,Answer 1 - max 9 letters,Answer 2 (Optional),Time (sec),Correct answer(s)",
+            "question,option 1,option 2,-,answer",
+        );
+    }
+
+    #[test]
+    fn columns_that_nobody_needs_are_told_in_one_line() {
+        let note_for = |names: &str| {
+            let row: Row = names.split(',').map(|name| (name.to_owned(), Place::default())).collect();
+            left_out(&row, &of(&row)).unwrap_or_default()
+        };
+        assert_eq!(note_for("question,answer,"), "");
+        assert_eq!(note_for("Nr.,question,answer"), "The column “Nr.” was left out.");
+        assert_eq!(note_for("Nr.,question,answer,page"), "The columns “Nr.” and “page” were left out.");
+        assert_eq!(note_for("i,j,k,l,m,n,question"), "The columns “i”, “j”, “k”, “l” and 2 more were left out.");
+    }
+}

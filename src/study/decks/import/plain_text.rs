@@ -1,0 +1,178 @@
+//! A deck from questions that are written below each other, with what each line is at its start.
+//!
+//! ```text
+//! Q: What is a lease?              What is a quorum?
+//! A: A lock that ends              A. One server
+//! Why: Its holder may crash.       B. A majority
+//!                                  ANSWER: B
+//! ```
+//!
+//! On the right stands Aiken, which Moodle and others read. The words before a colon are those that name the columns of
+//! a table ([`columns`]). A line without one goes on with the text above.
+
+use super::column_names::{self, OPTION};
+use super::spreadsheet::{finish, literal};
+use crate::study::decks::card_draft::Field;
+use crate::study::decks::csv::Column;
+use crate::study::decks::{Fault, Place, Read};
+
+/// No name of a line is longer.
+const NAME_MAX: usize = 24;
+
+/// Reads it; nothing if it is none.
+pub fn read(text: &str) -> Option<Read> {
+    let form = Form::of(text)?;
+    let mut cards: Vec<Vec<Field>> = Vec::new();
+    let mut is_after_blank = true;
+    for (line, text) in text.lines().enumerate().map(|(at, text)| (at + 1, text.trim())) {
+        if text.is_empty() {
+            is_after_blank = true;
+            continue;
+        }
+        let place = Place { line, column: 1 };
+        let card = cards.last().map_or(&[][..], Vec::as_slice);
+        let (column, content) = form.line(text, card);
+        let is_new = match column {
+            Some((name, _)) => name == "question" || card.is_empty(),
+            // Aiken has no word before a question: it follows an answer, or a blank line.
+            None => form == Form::Aiken && (has(card, "answer") || has(card, OPTION) && is_after_blank),
+        };
+        is_after_blank = false;
+        if is_new || cards.is_empty() {
+            cards.push(Vec::new());
+        }
+        let Some(card) = cards.last_mut() else { continue };
+        let name = column.or(card.is_empty().then_some(("question", 0)));
+        match (name, card.last_mut()) {
+            (Some((name, n)), _) => card.push(Field { name, n, text: literal(content.to_owned(), false), place }),
+            (None, Some(field)) => field.text.extend(["\n", &literal(content.to_owned(), false)]),
+            (None, None) => {}
+        }
+    }
+    let mut read = Read::default();
+    let row = |card: Vec<Field>| {
+        let place = card.first().map_or_else(Place::default, |field| field.place);
+        let is_open = !has(&card, "answer") && has(&card, OPTION);
+        let message = "it does not say which answer is right; add a line such as `ANSWER: B`".to_owned();
+        (place, if is_open { Err(Fault { place, what: message }) } else { Ok(card) })
+    };
+    finish(cards.into_iter().map(alone).map(row).collect(), '\t', &mut read);
+    Some(read)
+}
+
+fn has(card: &[Field], name: &str) -> bool {
+    card.iter().any(|field| field.name == name)
+}
+
+/// A card with a single answer to choose from has it as its answer: `A:` is one.
+fn alone(mut card: Vec<Field>) -> Vec<Field> {
+    let n_options = card.iter().filter(|field| field.name == OPTION).count();
+    if n_options == 1 && !has(&card, "answer") {
+        card.iter_mut().filter(|field| field.name == OPTION).for_each(|field| (field.name, field.n) = ("answer", 0));
+    }
+    card
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Form {
+    /// A word and a colon before each text.
+    Words,
+    Aiken,
+}
+
+impl Form {
+    fn of(text: &str) -> Option<Form> {
+        let lines = || text.lines().map(str::trim).filter(|line| !line.is_empty());
+        let is_key = |line: &str| line.split_once(':').is_some_and(|(word, _)| word.eq_ignore_ascii_case("answer"));
+        if lines().any(is_key) && lines().filter(|line| lettered(line).is_some()).count() > 1 {
+            return Some(Form::Aiken);
+        }
+        let names = |name: &'static str| lines().any(|line| worded(line, &[]).is_some_and(|(it, _)| it.0 == name));
+        let is_first = lines().next().is_some_and(|line| worded(line, &[]).is_some());
+        (is_first && names("question") && (names("answer") || names(OPTION))).then_some(Form::Words)
+    }
+
+    /// What a line is in its card, and its text.
+    fn line<'a>(self, line: &'a str, card: &[Field]) -> (Column, &'a str) {
+        let found = match self {
+            Form::Words => worded(line, card),
+            Form::Aiken => lettered(line).or_else(|| worded(line, card).filter(|(it, _)| it.0 == "answer")),
+        };
+        found.map_or((None, line), |(column, text)| (Some(column), text))
+    }
+}
+
+/// `A. text` or `b) text`
+fn lettered(line: &str) -> Option<((&'static str, usize), &str)> {
+    let (letter, text) = line.split_once(['.', ')'])?;
+    match letter.trim_start_matches('(').as_bytes() {
+        [letter @ (b'a'..=b'h' | b'A'..=b'H')] if text.starts_with(' ') => {
+            Some(((OPTION, usize::from(letter.to_ascii_lowercase() - b'a') + 1), text.trim()))
+        }
+        _ => None,
+    }
+}
+
+/// `Answer: text`. A question begins another card.
+fn worded<'a>(line: &'a str, card: &[Field]) -> Option<((&'static str, usize), &'a str)> {
+    let (word, text) = line.split_once(':').filter(|(word, _)| word.len() <= NAME_MAX)?;
+    let before: Vec<Column> = card.iter().map(|field| Some((field.name, field.n))).collect();
+    let column = column_names::of_name(word, &before)
+        .or_else(|| column_names::of_name(word, &[]).filter(|it| it.0 == "question"));
+    Some((column?, text.trim()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::study::decks::csv;
+    use expect_test::{Expect, expect};
+
+    fn check(text: &str, expect: Expect) {
+        let read = read(text).expect("these are questions");
+        let mut report = csv::write(&read.cards);
+        read.faults.iter().for_each(|fault| report += &format!("{fault}\n"));
+        expect.assert_eq(&report);
+    }
+
+    #[test]
+    fn questions_with_a_word_before_each_text_are_cards() {
+        check(
+            "Q: What is a lease?\nA: A lock that ends.\nAlso: its holder knows when.\nWhy: Holders crash.\n\n\
+             Frage: Was ist ein Quorum?\nAntwort: Eine Mehrheit\n\nQ: Which is safe?\nA: one\nB: two\nCorrect: B\nQ: Open?\n",
+            expect![[r#"
+                id,question,answer,why,wrong 1
+                q-8ae52d8,What is a lease?,"A lock that ends.
+                Also: its holder knows when.",Holders crash.,
+                q-4sp844f,Was ist ein Quorum?,Eine Mehrheit,,
+                q-qkg3mkk,Which is safe?,two,,one
+                line 13, column 1: it has no answer; write one
+            "#]],
+        );
+    }
+
+    #[test]
+    fn aiken_is_read_with_and_without_blank_lines() {
+        check(
+            "What is a quorum?\nA. One server\nB. A majority\nof all\nANSWER: B\nIs it safe?\na) yes\nb) no\nAnswer: a\n\n\
+             Which?\nA. x\nB. y\n\nWhy?\nA. so\nB. or\nANSWER: C\n",
+            expect![[r#"
+                id,question,answer,wrong 1
+                q-d58y01j,What is a quorum?,"A majority
+                of all",One server
+                q-b33hzag,Is it safe?,yes,no
+                line 11, column 1: it does not say which answer is right; add a line such as `ANSWER: B`
+                line 18, column 1: `C` is none of its 2 answers; write the letter of the right one, such as `B`
+            "#]],
+        );
+    }
+
+    #[test]
+    fn other_texts_are_none() {
+        for text in
+            ["", "a\tb", "Note: this is a text.\nQ: and so?", "Dear all:\nA: first", "question,answer\nQ: x?,A: y"]
+        {
+            assert_eq!(read(text), None, "{text}");
+        }
+    }
+}

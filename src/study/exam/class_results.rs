@@ -1,0 +1,342 @@
+//! The results of a class: read from the reports that students copy at the end of an exam, and summed up.
+//!
+//! The texts come from mails and files. So the marks of a quoted mail, lines that it has broken, and whatever stands
+//! around a report do not matter. A run that a report names is taken as settings of one of our labs, never as an
+//! address.
+
+use crate::content::Evidence;
+use crate::platform::file_import::delimited::{MARK, line};
+
+/// The share of a class, as one of so many, from which on a mistake is worth talking about.
+const WORTH_TALKING: usize = 5;
+/// How the line with a student's name begins.
+pub const NAME: &str = "Name:";
+/// How the lines of an answer begin.
+const ANSWERED: &str = "answered: ";
+const RIGHT: &str = "right: ";
+const BELIEF: &str = "belief: ";
+const RUN: &str = "run: ";
+
+/// What a student handed in.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub struct Handed {
+    /// As the student or the file says; empty if nobody does.
+    pub name: String,
+    pub n_right: usize,
+    /// How many questions there were.
+    pub n: usize,
+    pub time: String,
+    /// The short name of the exam, which tells its questions.
+    exam: String,
+    pub answers: Vec<Answered>,
+}
+
+/// A question with its answer.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub struct Answered {
+    pub question: String,
+    pub is_right: bool,
+    /// Empty if there was none.
+    pub given: String,
+    pub right: String,
+    /// The belief behind a wrong choice, if it has a name.
+    pub belief: String,
+    /// The run that shows what is right.
+    pub run: Option<Evidence>,
+}
+
+/// All who sat one exam.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Class {
+    pub exam: String,
+    pub handed: Vec<Handed>,
+}
+
+/// What many got wrong in the same way.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Mistake {
+    pub n: usize,
+    /// The first answer of that kind.
+    pub answer: Answered,
+}
+
+/// Reads texts, each with the name of its file, which may be empty. Gives the classes, the largest first, and what
+/// could not be counted.
+pub fn read(texts: &[(String, String)]) -> (Vec<Class>, Vec<String>) {
+    let (mut classes, mut notes) = (Vec::<Class>::new(), Vec::new());
+    for (file, text) in texts {
+        let mut reports = reports(text);
+        if let [only] = reports.as_mut_slice()
+            && only.name.is_empty()
+        {
+            only.name = file.rsplit_once('.').map_or(file.as_str(), |(stem, _)| stem).to_owned();
+        }
+        for handed in reports {
+            let whose =
+                if handed.name.is_empty() { "A report".to_owned() } else { format!("The report of {}", handed.name) };
+            if handed.answers.len() != handed.n {
+                notes.push(format!(
+                    "{whose} is cut off: it has {} of {} questions. Ask for the whole text.",
+                    handed.answers.len(),
+                    handed.n
+                ));
+                continue;
+            }
+            let at = classes.iter().position(|class| class.exam == handed.exam).unwrap_or(classes.len());
+            if at == classes.len() {
+                classes.push(Class { exam: handed.exam.clone(), handed: Vec::new() });
+            }
+            let class = &mut classes[at];
+            if class.handed.contains(&handed) {
+                notes.push(format!("{whose} is there twice, and counts once."));
+            } else if !handed.name.is_empty() && class.handed.iter().any(|other| other.name == handed.name) {
+                notes.push(format!("There are two different reports of {}. The first one counts.", handed.name));
+            } else {
+                class.handed.push(handed);
+            }
+        }
+    }
+    classes.sort_by_key(|class| std::cmp::Reverse(class.handed.len()));
+    let unnamed = classes.iter_mut().flat_map(|class| &mut class.handed).filter(|handed| handed.name.is_empty());
+    unnamed.zip(1..).for_each(|(handed, nth)| handed.name = format!("Without a name {nth}"));
+    (classes, notes)
+}
+
+/// The reports in a text.
+fn reports(text: &str) -> Vec<Handed> {
+    let mut reports: Vec<Handed> = Vec::new();
+    // A name may stand before the report.
+    let mut name = String::new();
+    for line in joined(text) {
+        if let Some(found) = line.strip_prefix(NAME) {
+            match reports.last_mut().filter(|report| report.name.is_empty() && report.answers.is_empty()) {
+                Some(report) => report.name = found.trim().to_owned(),
+                None => name = found.trim().to_owned(),
+            }
+        } else if let Some(head) = head(&line) {
+            reports.push(Handed { name: std::mem::take(&mut name), ..head });
+        } else if let Some(report) = reports.last_mut() {
+            take(report, &line);
+        }
+    }
+    reports
+}
+
+/// The lines of a text without the marks of a quoted mail. What a mail program has broken is put together again.
+fn joined(text: &str) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for line in text.lines() {
+        let line = line.trim_start_matches(['>', ' ', '\t', '\u{feff}']).trim_end();
+        let is_begun = lines.last().is_some_and(|last| !last.is_empty() && is_of_answer(last));
+        match lines.last_mut() {
+            Some(last) if is_begun && !is_start(line) => {
+                last.push(' ');
+                last.push_str(line);
+            }
+            _ => lines.push(line.to_owned()),
+        }
+    }
+    lines
+}
+
+/// Whether a line begins something of its own.
+fn is_start(line: &str) -> bool {
+    line.is_empty() || line.starts_with(NAME) || head(line).is_some() || is_of_answer(line)
+}
+
+/// Whether a line begins a question or a part of its answer.
+fn is_of_answer(line: &str) -> bool {
+    [ANSWERED, RIGHT, BELIEF, RUN].iter().any(|start| line.starts_with(start.trim_end())) || question(line).is_some()
+}
+
+/// The text of a line that begins with a number.
+fn question(line: &str) -> Option<&str> {
+    let (number, text) = line.split_once(". ")?;
+    (!number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit())).then_some(text)
+}
+
+/// The first line of a report.
+fn head(line: &str) -> Option<Handed> {
+    let (score, time) = line.strip_prefix("Faultline: ")?.split_once(" right in ")?;
+    let (n_right, n) = score.split_once(" of ")?;
+    let (n_right, n) = (n_right.parse().ok()?, n.parse().ok()?);
+    Some(Handed { n_right, n, time: time.to_owned(), ..Handed::default() })
+}
+
+fn take(report: &mut Handed, line: &str) {
+    if let Some((exam, _)) = line.strip_prefix("Exam ").and_then(|rest| rest.split_once(',')) {
+        report.exam = exam.to_owned();
+    } else if let Some(text) = question(line) {
+        let marked = [(" (not right)", false), (" (right)", true)];
+        let found = marked.iter().find_map(|(sign, is_right)| Some((text.strip_suffix(sign)?, *is_right)));
+        if let Some((question, is_right)) = found {
+            report.answers.push(Answered { question: question.to_owned(), is_right, ..Answered::default() });
+        }
+    } else if let Some(answer) = report.answers.last_mut() {
+        if let Some(given) = line.strip_prefix(ANSWERED).filter(|given| *given != "nothing") {
+            answer.given = given.to_owned();
+        } else if let Some(right) = line.strip_prefix(RIGHT) {
+            answer.right = right.to_owned();
+        } else if let Some(belief) = line.strip_prefix(BELIEF) {
+            answer.belief = belief.to_owned();
+        } else if let Some((lab, scenario)) = line.strip_prefix(RUN).and_then(|run| run.split_once(' ')) {
+            let (lab, scenario) = (lab.to_owned(), scenario.to_owned());
+            answer.run = Some(Evidence { lab, scenario, shows: Vec::new(), never_shows: Vec::new() });
+        }
+    }
+}
+
+impl Class {
+    /// Right answers a student on average, in tenths.
+    pub fn average(&self) -> usize {
+        let sum: usize = self.handed.iter().map(|handed| handed.n_right).sum();
+        (10 * sum + self.handed.len() / 2) / self.handed.len().max(1)
+    }
+
+    /// Each question with how many got it right.
+    pub fn questions(&self) -> Vec<(&str, usize)> {
+        let first = self.handed.first().map_or(&[][..], |handed| &handed.answers);
+        let n_right = |at: usize| {
+            self.handed.iter().filter(|handed| handed.answers.get(at).is_some_and(|answer| answer.is_right)).count()
+        };
+        first.iter().enumerate().map(|(at, answer)| (answer.question.as_str(), n_right(at))).collect()
+    }
+
+    /// What at least a fifth of the class got wrong in the same way, the most common first.
+    pub fn mistakes(&self) -> Vec<Mistake> {
+        let mut found: Vec<Mistake> = Vec::new();
+        let wrong = self.handed.iter().flat_map(|handed| &handed.answers).filter(|answer| !answer.is_right);
+        for answer in wrong {
+            let is_it = |other: &&mut Mistake| {
+                other.answer.question == answer.question
+                    && (&other.answer.belief, &other.answer.given) == (&answer.belief, &answer.given)
+            };
+            match found.iter_mut().find(is_it) {
+                Some(known) => known.n += 1,
+                None => found.push(Mistake { n: 1, answer: answer.clone() }),
+            }
+        }
+        found.retain(|mistake| mistake.n > 1 && mistake.n * WORTH_TALKING >= self.handed.len());
+        found.sort_by_key(|mistake| std::cmp::Reverse(mistake.n));
+        found
+    }
+
+    /// A table for spreadsheets: a line a student, with 1 for a right answer, 0 for a wrong one and nothing for none.
+    pub fn csv(&self) -> String {
+        let n = self.questions().len();
+        let head = ["Name", "Right", "Questions", "Time"].map(str::to_owned).into_iter();
+        let head: Vec<String> = head.chain((1..=n).map(|at| format!("Question {at}"))).collect();
+        let row = |handed: &Handed| {
+            let mark = |answer: &Answered| match (answer.is_right, answer.given.is_empty()) {
+                (true, _) => "1".to_owned(),
+                (false, false) => "0".to_owned(),
+                (false, true) => String::new(),
+            };
+            let own = [handed.name.clone(), handed.n_right.to_string(), handed.n.to_string(), handed.time.clone()];
+            own.into_iter().chain(handed.answers.iter().map(mark)).collect()
+        };
+        let rows = std::iter::once(head).chain(self.handed.iter().map(row));
+        rows.fold(String::from(MARK), |text, row| text + &line(row))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The report of a student who gave these answers; `None` for none, and `Some(0)` for the right one.
+    fn report(name: &str, given: [Option<usize>; 2]) -> String {
+        const QUESTIONS: [(&str, [&str; 3], [&str; 3]); 2] = [
+            (
+                "Ben reads x. What does he get?",
+                ["The old 1", "The new 2", "An error"],
+                ["", "Copies catch up first", ""],
+            ),
+            ("Which server is asked?", ["B", "C", "=A"], ["", "", ""]),
+        ];
+        let n_right = given.iter().filter(|given| **given == Some(0)).count();
+        let mut text = if name.is_empty() { String::new() } else { format!("Name: {name}\n") };
+        text += &format!(
+            "Faultline: {n_right} of 2 right in 3 min\nExam abc, seed 7, 2 questions, 5 min\nhttps://e.org/\n\n"
+        );
+        for (at, (given, (question, choices, beliefs))) in given.iter().zip(QUESTIONS).enumerate() {
+            let sign = if *given == Some(0) { "right" } else { "not right" };
+            text += &format!("\n{}. {question} ({sign})\n", at + 1);
+            text += &format!("   answered: {}\n", given.map_or("nothing", |given| choices[given]));
+            if *given != Some(0) {
+                text += &format!("   right: {}\n", choices[0]);
+            }
+            if let Some(belief) = given.map(|given| beliefs[given]).filter(|belief| !belief.is_empty()) {
+                text += &format!("   belief: {belief}\n");
+            }
+            text += "   run: quorum r=1&do=0 read c0 x\n";
+        }
+        text
+    }
+
+    fn read_one(text: &str) -> (Vec<Class>, Vec<String>) {
+        read(&[(String::new(), text.to_owned())])
+    }
+
+    #[test]
+    fn a_class_is_summed_up_and_its_common_mistake_comes_first() {
+        let texts = [("Ana", [Some(1), Some(0)]), ("Ben", [Some(1), None]), ("Cleo", [Some(0), Some(0)])];
+        let (classes, notes) = read_one(&texts.map(|(name, given)| report(name, given)).join("\n"));
+        assert_eq!(notes, Vec::<String>::new());
+        let [class] = classes.as_slice() else { panic!("{classes:?}") };
+        assert_eq!((class.handed.len(), class.average()), (3, 10));
+        assert_eq!(class.questions(), [("Ben reads x. What does he get?", 1), ("Which server is asked?", 2)]);
+        let [mistake] = class.mistakes().try_into().expect("one is common");
+        assert_eq!((mistake.n, mistake.answer.belief.as_str()), (2, "Copies catch up first"));
+        let run = mistake.answer.run.expect("the report names it");
+        assert_eq!((run.lab.as_str(), run.scenario.as_str()), ("quorum", "r=1&do=0 read c0 x"));
+        let table = "\u{feff}Name,Right,Questions,Time,Question 1,Question 2\r\nAna,1,2,3 min,0,1\r\n\
+                     Ben,0,2,3 min,0,\r\nCleo,2,2,3 min,1,1\r\n";
+        assert_eq!(class.csv(), table);
+    }
+
+    #[test]
+    fn a_quoted_mail_with_broken_lines_is_read() {
+        let text = report("Ana", [Some(1), Some(0)]).replace("What does he get", "What does\nhe get");
+        let mail =
+            format!("Hello!\r\n\r\n{}\r\nBye", text.lines().map(|line| format!("> {line}\r\n")).collect::<String>());
+        let (classes, notes) = read_one(&mail);
+        assert_eq!(notes, Vec::<String>::new());
+        assert_eq!(classes[0].handed[0].answers[0].question, "Ben reads x. What does he get?");
+        assert_eq!(classes[0].handed[0].name, "Ana");
+    }
+
+    #[test]
+    fn what_cannot_be_counted_is_named() {
+        let whole = report("Ana", [Some(1), Some(0)]);
+        let cut = report("Ben", [Some(0), Some(0)]);
+        let cut = cut.split("\n2. ").next().expect("the first half");
+        let other = report("Ana", [Some(0), Some(0)]);
+        let (classes, notes) = read_one(&[&whole, &whole, cut, &other].map(|text| text.to_owned()).join("\n"));
+        assert_eq!(classes[0].handed.len(), 1);
+        assert_eq!(
+            notes,
+            [
+                "The report of Ana is there twice, and counts once.",
+                "The report of Ben is cut off: it has 1 of 2 questions. Ask for the whole text.",
+                "There are two different reports of Ana. The first one counts.",
+            ]
+        );
+    }
+
+    #[test]
+    fn a_report_without_a_name_has_that_of_its_file() {
+        let text = report("", [Some(0), Some(0)]);
+        let (classes, _) = read(&[("=ana.txt".to_owned(), text.clone()), (String::new(), text + "\n")]);
+        let names: Vec<&str> = classes[0].handed.iter().map(|handed| handed.name.as_str()).collect();
+        assert_eq!(names, ["=ana", "Without a name 1"]);
+        assert!(classes[0].csv().contains("\r\n'=ana,2,"), "no spreadsheet takes a name for a formula");
+    }
+
+    #[test]
+    fn other_texts_are_no_reports() {
+        for text in ["", "Faultline: all right", "Faultline: 9 of x right in 2 s", "1. Question (right)"] {
+            assert_eq!(read_one(text), (Vec::new(), Vec::new()), "{text}");
+        }
+    }
+}

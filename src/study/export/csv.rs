@@ -1,0 +1,37 @@
+//! Comma-separated values (RFC 4180): a line of names, then a line a card, in plain words without their form.
+//!
+//! Any spreadsheet opens it, and so does the page for own decks. Links and emphasis are left out.
+
+use super::{Export, choices};
+use crate::content::{Card, Inline, Kind, Topic, plain};
+use crate::platform::file_import::delimited::{MARK, line};
+
+/// The names of the columns; wrong choices and what is wrong with them follow in pairs, and then steps in their order.
+pub const COLUMNS: [&str; 5] = ["id", "topic", "question", "answer", "why"];
+
+pub fn write(export: &Export) -> String {
+    let most = |count: fn(&Card) -> usize| export.cards.iter().map(|(_, card)| count(card)).max().unwrap_or_default();
+    let (n_wrong, n_steps) = (most(|card| card.distractors.len()), most(|card| steps(card).len()));
+    let pairs = (1..=n_wrong).flat_map(|at| [format!("wrong {at}"), format!("why wrong {at}")]);
+    let steps = (1..=n_steps).map(|at| format!("step {at}"));
+    let head: Vec<String> = COLUMNS.map(str::to_owned).into_iter().chain(pairs).chain(steps).collect();
+    let rows = export.cards.iter().map(|(topic, card)| row(topic, card, n_wrong));
+    std::iter::once(head).chain(rows).fold(String::from(MARK), |text, row| text + &line(row))
+}
+
+fn row(topic: &'static Topic, card: &'static Card, n_wrong: usize) -> Vec<String> {
+    let (id, title) = (card.id.clone(), topic.title.to_owned());
+    let mut row = vec![id, title, plain(&card.prompt), plain(&card.answer), plain(&card.why)];
+    for choice in choices(card).iter().filter(|choice| !choice.is_right) {
+        row.push(plain(choice.text));
+        row.push(choice.note.map_or_else(String::new, |note| note.quoted() + &plain(note.because)));
+    }
+    row.resize(COLUMNS.len() + 2 * n_wrong, String::new());
+    row.extend(steps(card).iter().map(|step| plain(step)));
+    row
+}
+
+/// The steps of a card in their right order; none for others.
+fn steps(card: &Card) -> &[Vec<Inline>] {
+    if let Kind::Order(steps) = &card.kind { steps } else { &[] }
+}

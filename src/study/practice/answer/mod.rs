@@ -1,0 +1,465 @@
+//! What a student types for a number, read in the unit that is asked for.
+//!
+//! ```text
+//! time    43m 50s   43:50   1:02:03   0.73 h   8h45   12 ms   about 90 minutes per year
+//! share   99.9 %   0.999   1/3   1e-3   three nines   3 nines
+//! count   7   2.667   1,000,000   4k   4 thousand   2/3
+//! ```
+//!
+//! Some answers can be read in several ways: `4,000` may have decimals or thousands, `8:45` hours or minutes, and `0.5`
+//! be a percentage or a part of one. A student's answer counts if one plausible reading is right ([`readings`]). An
+//! author has to be clear ([`parse`]). Everything is read into whole numbers, and a share into both its sides, so that
+//! nothing is lost between `99.9999` and what is compared.
+
+mod numeral;
+
+use faultline_model::maths::chance::Chance;
+use faultline_model::tick::Tick;
+
+use self::numeral::{Number, number, ratio};
+use super::value::{MILLION, Value};
+use crate::content::Unit;
+use crate::platform::query::shortened;
+
+/// More than any answer needs.
+const CHARS_MAX: usize = 60;
+
+/// Reads an answer.
+///
+/// # Errors
+/// What cannot be read, and what could.
+pub fn parse(text: &str, unit: Unit) -> Result<Value, String> {
+    let typed = tidy(text)?;
+    let read = match unit {
+        Unit::Duration | Unit::Ms => time(&typed, unit).map(Value::Time),
+        Unit::Percent | Unit::Share => share(&typed).map(Value::Share),
+        Unit::Count => count(&typed).map(Value::Count),
+    };
+    read.map_err(|why| match why {
+        Why::Said(sentence) => sentence,
+        Why::Unread => format!("“{}” cannot be read here: write {}", shortened(text.trim()), example(unit)),
+    })
+}
+
+/// What a student may mean.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Readings {
+    /// The plausible readings, the likeliest first; at least one.
+    pub values: Vec<Value>,
+    /// What to say if none of them is right, because the answer leaves its unit open.
+    pub doubt: Option<String>,
+}
+
+/// Reads what a student typed, in every plausible way.
+///
+/// # Errors
+/// What cannot be read, and what could.
+pub fn readings(text: &str, unit: Unit) -> Result<Readings, String> {
+    let typed = tidy(text)?;
+    let first = parse(&typed, unit);
+    let mut spellings = vec![grouped(&typed), typed.replace(',', ".")];
+    let (figures, name) =
+        typed.split_at(typed.find(|letter: char| letter.is_ascii_alphabetic()).unwrap_or(typed.len()));
+    let is_bare = name.is_empty() && !typed.contains(['%', '/']);
+    match unit {
+        Unit::Percent if is_bare => spellings.push(format!("{typed} %")),
+        Unit::Duration if typed.matches(':').count() == 1 => match unit_length(name) {
+            None if name.is_empty() => spellings.push(format!("{typed}:00")),
+            Some(Tick::HOUR) => spellings.push(format!("{}:00", figures.trim_end())),
+            Some(Tick::MINUTE) => spellings.push(figures.trim_end().to_owned()),
+            _ => {}
+        },
+        Unit::Duration if is_bare && first.is_err() => {
+            let number = grouped(&typed);
+            spellings.extend(["min", "s", "h", "d"].map(|unit| format!("{number} {unit}")));
+        }
+        _ => {}
+    }
+    let mut values: Vec<Value> = first.iter().copied().collect();
+    for value in spellings.iter().filter_map(|spelling| parse(spelling, unit).ok()) {
+        if !values.contains(&value) {
+            values.push(value);
+        }
+    }
+    match first {
+        Err(why) if values.is_empty() => Err(why),
+        Err(why) if is_bare && unit == Unit::Duration && !typed.contains(':') => {
+            Ok(Readings { values, doubt: Some(why) })
+        }
+        _ => Ok(Readings { values, doubt: None }),
+    }
+}
+
+/// A text without what stands between thousands: `4,000`, `4.000`, `4 000`, `4'000`.
+fn grouped(text: &str) -> String {
+    let letters: Vec<char> = text.chars().collect();
+    let is_digit = |at: usize| letters.get(at).is_some_and(char::is_ascii_digit);
+    let is_between = |at: usize| {
+        matches!(letters[at], ',' | '.' | ' ' | '\'' | '’')
+            && (at > 0 && is_digit(at - 1) && !text.starts_with('0'))
+            && (1..=3).all(|next| is_digit(at + next))
+            && !is_digit(at + 4)
+    };
+    (0..letters.len()).filter(|at| !is_between(*at)).map(|at| letters[at]).collect()
+}
+
+/// What an answer in a unit can look like.
+pub fn example(unit: Unit) -> &'static str {
+    match unit {
+        Unit::Duration => "a time with its units, such as 43m 50s, 43:50 or 0.73 h",
+        Unit::Ms => "a time, such as 12 ms, 12 or 0.012 s",
+        Unit::Percent => "a percentage, such as 99.9 %, 0.999 or 3 nines",
+        Unit::Share => "a share, such as 0.25, 1/4 or 25 %",
+        Unit::Count => "a number, such as 7 or 2.5",
+    }
+}
+
+/// Why a text is not read.
+enum Why {
+    Said(String),
+    Unread,
+}
+
+/// What people write before a number that is not exact.
+const ABOUT: [&str; 9] = ["about", "approx", "approximately", "around", "roughly", "nearly", "almost", "ca", "circa"];
+
+/// Small letters, plain spaces, no sign before it that says nothing.
+fn tidy(text: &str) -> Result<String, String> {
+    if text.chars().count() > CHARS_MAX {
+        return Err(format!("“{}” is too long for a number", shortened(text)));
+    }
+    let plain = |letter: char| match letter {
+        letter if letter.is_whitespace() => ' ',
+        'µ' | 'μ' => 'u',
+        '−' => '-',
+        letter => letter.to_ascii_lowercase(),
+    };
+    let plain: String = text.chars().map(plain).collect();
+    let mut plain = plain.trim().trim_start_matches(['=', '~', '≈', '+']).trim_start();
+    if let Some((about, rest)) = plain.split_once(' ')
+        && ABOUT.contains(&about.trim_end_matches('.'))
+    {
+        plain = rest.trim_start();
+    }
+    // `8.76 hours per year` answers how long in a year.
+    for per in [" per ", " a ", " each ", " every ", "/y", "/m", "/w", "/d", "/h"] {
+        plain = plain.split_once(per).map_or(plain, |(before, _)| before.trim_end());
+    }
+    let plain = plain.to_owned();
+    match plain.as_str() {
+        "" => Err("Nothing is written yet".to_owned()),
+        negative if negative.starts_with('-') => Err("A number below zero cannot be the answer".to_owned()),
+        _ => Ok(plain),
+    }
+}
+
+/// The numbers of `43:50` or `1:02:03`, none of them but the first above 59.
+fn clock(text: &str) -> Option<Tick> {
+    let parts: Vec<&str> = text.split(':').collect();
+    let is_part = |(at, part): (usize, &&str)| {
+        let digits = part.split_once('.').map_or(*part, |(whole, _)| whole);
+        (1..=6).contains(&digits.len()) && (at == 0 || digits.len() == 2 && digits < "60")
+    };
+    let (last, first) = parts.split_last().filter(|_| (2..=3).contains(&parts.len()))?;
+    if !parts.iter().enumerate().all(is_part) || !first.iter().all(|part| part.bytes().all(|b| b.is_ascii_digit())) {
+        return None;
+    }
+    let seconds = number(last).ok().filter(|(_, rest)| rest.is_empty()).map(|(seconds, _)| seconds)?;
+    let before = first.iter().try_fold(0u64, |sum, part| Some(sum * 60 + part.parse::<u64>().ok()?))?;
+    Some(Tick(before * 60 * Tick::SECOND.0 + seconds.times(Tick::SECOND.0)?))
+}
+
+fn time(text: &str, unit: Unit) -> Result<Tick, Why> {
+    if let Some(time) = clock(text) {
+        return Ok(time);
+    }
+    if text.contains('%') || text.contains("nine") {
+        return Err(mismatch(text, "a share", unit));
+    }
+    let mut rest = text;
+    let mut total = Tick::ZERO;
+    let mut before = Tick::ZERO;
+    while !rest.is_empty() {
+        let (number, after) = number(rest)?;
+        let end = after.find(|letter: char| !letter.is_ascii_alphabetic()).unwrap_or(after.len());
+        let name = &after[..end];
+        let length = match (name, unit) {
+            ("", Unit::Ms) if rest == text && after.is_empty() => Tick::MILLISECOND,
+            ("", _) if number.digits == 0 && after.is_empty() => Tick::SECOND,
+            // `8h45` and `43m50`
+            ("", _) if after.is_empty() && before == Tick::HOUR => Tick::MINUTE,
+            ("", _) if after.is_empty() && before == Tick::MINUTE => Tick::SECOND,
+            ("", _) if after.is_empty() => {
+                let sentence = "A time needs its unit: write 43m 50s, 43:50 or 0.73 h";
+                return Err(Why::Said(sentence.to_owned()));
+            }
+            (name, _) => unit_length(name).ok_or(Why::Unread)?,
+        };
+        before = length;
+        total = total + Tick(number.times(length.0).ok_or(Why::Unread)?);
+        rest = after[end..].trim_start().trim_start_matches([',', '.']).trim_start();
+        rest = rest.strip_prefix("and ").unwrap_or(rest);
+    }
+    Ok(total)
+}
+
+fn unit_length(name: &str) -> Option<Tick> {
+    Some(match name {
+        "us" | "microsecond" | "microseconds" => Tick(1),
+        "ms" | "msec" | "millisecond" | "milliseconds" => Tick::MILLISECOND,
+        "s" | "sec" | "secs" | "second" | "seconds" => Tick::SECOND,
+        "m" | "min" | "mins" | "minute" | "minutes" => Tick::MINUTE,
+        "h" | "hr" | "hrs" | "hour" | "hours" => Tick::HOUR,
+        "d" | "day" | "days" => Tick::DAY,
+        "w" | "week" | "weeks" => Tick::WEEK,
+        "month" | "months" => Tick::MONTH,
+        "y" | "a" | "yr" | "year" | "years" => Tick::YEAR,
+        _ => return None,
+    })
+}
+
+fn share(text: &str) -> Result<Chance, Why> {
+    if let Some(nines) = text.strip_suffix("nines").or(text.strip_suffix("nine")) {
+        return nines_of(nines.trim_end()).ok_or(Why::Unread);
+    }
+    let (first, rest) = number(text)?;
+    let too_much = || Why::Said(format!("“{text}” is more than the whole: a share is at most 100 %, or 1"));
+    if let Some(below) = rest.strip_prefix('/') {
+        let (whole, after) = number(below.trim_start())?;
+        let (up, of) = ratio(first, whole).filter(|_| after.is_empty()).ok_or(Why::Unread)?;
+        return Ok(Chance::from_parts(up, of.checked_sub(up).ok_or_else(too_much)?));
+    }
+    let exponent = match rest {
+        "%" | "percent" | "per cent" | "pct" => first.exponent - 2,
+        "" if first.is_above_one() => first.exponent - 2,
+        "" => first.exponent,
+        _ if unit_length(rest).is_some() => return Err(mismatch(text, "a time", Unit::Percent)),
+        _ => return Err(Why::Unread),
+    };
+    let whole = 10u128.checked_pow(exponent.min(0).unsigned_abs()).ok_or(Why::Unread)?;
+    let up = Number { exponent: exponent.max(0), ..first }.parts().ok_or(Why::Unread)?;
+    Ok(Chance::from_parts(up, whole.checked_sub(up).ok_or_else(too_much)?))
+}
+
+/// So many nines: 1 − 10⁻ⁿ, with n in digits or as a word.
+fn nines_of(n: &str) -> Option<Chance> {
+    const WORDS: [&str; 9] = ["one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
+    let word = WORDS.iter().position(|word| *word == n).map(|at| at as u32 + 1);
+    let n = word.or_else(|| n.parse().ok()).filter(|n| (1..=20).contains(n))?;
+    Some(Chance::from_parts(10u128.pow(n) - 1, 1))
+}
+
+fn count(text: &str) -> Result<u64, Why> {
+    let (first, rest) = number(text)?;
+    if let Some(below) = rest.strip_prefix('/') {
+        let (whole, after) = number(below.trim_start())?;
+        let (up, of) = ratio(first, whole).filter(|(_, of)| after.is_empty() && *of > 0).ok_or(Why::Unread)?;
+        let millionths = up.checked_mul(MILLION.into()).ok_or(Why::Unread)? / of;
+        return u64::try_from(millionths).map_err(|_| Why::Unread);
+    }
+    let (name, more) = rest.split_once(' ').unwrap_or((rest, ""));
+    let power = match name {
+        "k" | "thousand" | "thousands" => 3,
+        "m" | "million" | "millions" | "mio" => 6,
+        "bn" | "billion" | "billions" => 9,
+        _ => 0,
+    };
+    let first = Number { exponent: first.exponent + power, ..first };
+    match if power > 0 { more } else { rest } {
+        "%" => Err(mismatch(text, "a share", Unit::Count)),
+        // `3 x` and `2.5 times` are ways to say a number, and so is the name of what is counted.
+        "×" => first.times(MILLION).ok_or(Why::Unread),
+        name if ["ms", "s", "min", "h"].contains(&name) => Err(mismatch(text, "a time", Unit::Count)),
+        name if name.chars().all(|letter| letter.is_ascii_alphabetic() || letter == ' ') => {
+            first.times(MILLION).ok_or(Why::Unread)
+        }
+        _ => Err(Why::Unread),
+    }
+}
+
+fn mismatch(text: &str, kind: &str, unit: Unit) -> Why {
+    Why::Said(format!("“{text}” is {kind}, and the question asks for another thing: write {}", example(unit)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+
+    /// The text, in the unit, is what is shown.
+    fn check(text: &str, unit: Unit, expect: &str) {
+        let shown = match parse(text, unit) {
+            Ok(value) => value.shown(unit),
+            Err(why) => why,
+        };
+        assert_eq!(shown, expect, "{text}");
+    }
+
+    #[test]
+    fn times_are_read_as_people_write_them() {
+        for text in ["43m 50s", "43:50", "43 min 50 s", "43min50s", "43 minutes and 50 seconds", "2630 s", "= 0:43:50"]
+        {
+            check(text, Unit::Duration, "43 min 50 s");
+        }
+        check("0.73 h", Unit::Duration, "43 min 48 s");
+        check("0,73 h", Unit::Duration, "43 min 48 s");
+        check("1:02:03", Unit::Duration, "1 h 2 min 3 s");
+        check("12 ms", Unit::Duration, "12 ms");
+        check("1.5e3 ms", Unit::Duration, "1.5 s");
+        check("0", Unit::Duration, "0 s");
+        check("12", Unit::Ms, "12 ms");
+        check("0.012 s", Unit::Ms, "12 ms");
+        check("250 µs", Unit::Ms, "0.25 ms");
+    }
+
+    #[test]
+    fn shares_are_read_as_percentages_parts_ratios_and_nines() {
+        for text in [
+            "99.9%",
+            "99.9 %",
+            "99,9 %",
+            "0.999",
+            "0,999",
+            "99.9",
+            "three nines",
+            "3 nines",
+            "999/1000",
+            "99.9 percent",
+        ] {
+            check(text, Unit::Percent, "99.9 %");
+        }
+        check("1/3", Unit::Percent, "33.33 %");
+        check("1/3", Unit::Share, "0.3333");
+        check("1e-3", Unit::Percent, "0.1 %");
+        check("5 nines", Unit::Percent, "99.999 %");
+        check("99.99999999", Unit::Percent, "99.99999999 %");
+        check("0", Unit::Percent, "0 %");
+        check("100 %", Unit::Share, "1");
+    }
+
+    #[test]
+    fn counts_are_read_with_their_thousands() {
+        check("7", Unit::Count, "7");
+        check("7 replicas", Unit::Count, "7");
+        check("2.5", Unit::Count, "2.5");
+        check("2,5", Unit::Count, "2.5");
+        check("8/3", Unit::Count, "2.667");
+        check("1,000,000", Unit::Count, "1000000");
+        check("1,234.5", Unit::Count, "1235");
+        check("1.234,5", Unit::Count, "1235");
+        check("1,234,567.8", Unit::Count, "1234568");
+        check("1e6", Unit::Count, "1000000");
+    }
+
+    /// What a student may mean, as it is shown.
+    fn check_readings(text: &str, unit: Unit, expect: &str) {
+        let actual = readings(text, unit).map(|readings| {
+            let shown: Vec<String> = readings.values.iter().map(|value| value.shown(unit)).collect();
+            shown.join(", ") + if readings.doubt.is_some() { ", if right" } else { "" }
+        });
+        assert_eq!(actual.unwrap_or_else(|why| why), expect, "{text}");
+    }
+
+    #[test]
+    fn an_answer_is_read_in_every_plausible_way() {
+        for (text, unit, expect) in [
+            ("0.5", Unit::Percent, "50 %, 0.5 %"),
+            ("99.9", Unit::Percent, "99.9 %"),
+            ("0.25", Unit::Share, "0.25"),
+            ("8:45", Unit::Duration, "8 min 45 s, 8 h 45 min"),
+            ("8:45 h", Unit::Duration, "8 h 45 min"),
+            ("1:30 hours", Unit::Duration, "1 h 30 min"),
+            ("43:50 min", Unit::Duration, "43 min 50 s"),
+            ("8h45", Unit::Duration, "8 h 45 min"),
+            ("about 8.8 h", Unit::Duration, "8 h 48 min"),
+            ("ca. 9 h", Unit::Duration, "9 h"),
+            ("8.75 hours per year", Unit::Duration, "8 h 45 min"),
+            ("8.75 h/year", Unit::Duration, "8 h 45 min"),
+            ("45", Unit::Duration, "45 min, 45 s, 1 d 21 h, 45 d, if right"),
+            ("4,000", Unit::Count, "4000, 4"),
+            ("4.000", Unit::Count, "4, 4000"),
+            ("4 000", Unit::Count, "4000"),
+            ("4'000", Unit::Count, "4000"),
+            ("4k", Unit::Count, "4000"),
+            ("4 thousand", Unit::Count, "4000"),
+            ("4 thousand requests", Unit::Count, "4000"),
+            ("1.5 million", Unit::Count, "1500000"),
+            ("1,500 ms", Unit::Ms, "1500 ms, 1.5 ms"),
+            ("4x4", Unit::Count, "“4x4” cannot be read here: write a number, such as 7 or 2.5"),
+        ] {
+            check_readings(text, unit, expect);
+        }
+    }
+
+    #[test]
+    fn what_cannot_be_read_says_what_could() {
+        check("", Unit::Count, "Nothing is written yet");
+        check("-3", Unit::Count, "A number below zero cannot be the answer");
+        check(
+            "soon",
+            Unit::Duration,
+            "“soon” cannot be read here: write a time with its units, such as 43m 50s, 43:50 or 0.73 h",
+        );
+        check("43", Unit::Duration, "A time needs its unit: write 43m 50s, 43:50 or 0.73 h");
+        check("1,000", Unit::Count, "“1,000” can be 1 and a fraction, or 1000: write 1.000 or 1000");
+        check("120 %", Unit::Percent, "“120 %” is more than the whole: a share is at most 100 %, or 1");
+        check(
+            "99.9 %",
+            Unit::Duration,
+            "“99.9 %” is a share, and the question asks for another thing: write a time with its units, such as 43m 50s, 43:50 or 0.73 h",
+        );
+        check(
+            "12 ms",
+            Unit::Percent,
+            "“12 ms” is a time, and the question asks for another thing: write a percentage, such as 99.9 %, 0.999 or 3 nines",
+        );
+        check(
+            "5 %",
+            Unit::Count,
+            "“5 %” is a share, and the question asks for another thing: write a number, such as 7 or 2.5",
+        );
+        check("1/0", Unit::Share, "“1/0” cannot be read here: write a share, such as 0.25, 1/4 or 25 %");
+        check("1.2.3", Unit::Count, "“1.2.3” cannot be read here: write a number, such as 7 or 2.5");
+        check(
+            "43:70",
+            Unit::Duration,
+            "“43:70” cannot be read here: write a time with its units, such as 43m 50s, 43:50 or 0.73 h",
+        );
+    }
+
+    proptest! {
+        #[test]
+        fn nothing_that_is_typed_makes_it_panic(text in "\\PC{0,70}") {
+            for (_, unit) in Unit::ALL {
+                let _ = parse(&text, unit);
+            }
+        }
+
+        #[test]
+        fn nothing_made_of_numbers_and_units_makes_it_panic(text in "[0-9e.,:/% +msuhdinw-]{0,40}") {
+            for (_, unit) in Unit::ALL {
+                let _ = parse(&text, unit);
+            }
+        }
+
+        #[test]
+        fn a_time_is_read_as_it_is_shown(us in 0..100_000_000_000_000u64) {
+            let time = Tick(us);
+            let shown = Value::Time(time).shown(Unit::Duration);
+            let Ok(Value::Time(read)) = parse(&shown, Unit::Duration) else { panic!("{shown}") };
+            // A day within years, a minute within days, a twentieth of a second below.
+            let off = if us < Tick::DAY.0 { 50_001 } else if us < 2 * Tick::YEAR.0 { 30_000_001 } else { Tick::DAY.0 };
+            prop_assert!(read.0.abs_diff(us) <= off, "{} is read as {}", shown, read);
+        }
+
+        #[test]
+        fn a_share_is_read_as_it_is_shown(up in 1..1_000_000u64) {
+            let share = Chance::from_parts(up.into(), (1_000_000 - up).into());
+            for unit in [Unit::Percent, Unit::Share] {
+                let shown = Value::Share(share).shown(unit);
+                let Ok(Value::Share(read)) = parse(&shown, unit) else { panic!("{shown}") };
+                prop_assert!((read.up - share.up).abs() <= 6e-4 * share.up.min(share.down), "{}", shown);
+            }
+        }
+    }
+}

@@ -1,0 +1,424 @@
+//! The reviews, the pace, and their text form.
+//!
+//! Two progresses are joined by keeping what is in either. Of the same review (the same card at the same moment) the
+//! one that prevails is kept, of the pace the latest, of too many reviews the latest: each is the larger of two in
+//! some order, so tabs and files can be joined in any order and as often as one likes, and come to the same.
+
+use std::fmt;
+
+use super::review::{How, Review};
+use super::settings::Pace;
+use crate::platform::query::shortened;
+
+/// The most reviews that are kept; the oldest go first.
+pub const REVIEWS_MAX: usize = 40_000;
+
+const FORMAT: &str = "faultline-progress";
+const VERSION: u32 = 2;
+const HEADER_1: &str = "card,at,correct,misconception";
+/// Above a file of [`REVIEWS_MAX`] reviews, be their ids as long as they may.
+const TEXT_MAX: usize = 12_000_000;
+
+/// All reviews, in order of time, and the pace.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Progress {
+    reviews: Vec<Review>,
+    pub pace: Pace,
+}
+
+/// Why a text is no progress file.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum ProgressError {
+    /// It is a file of something else.
+    OtherFormat(String),
+    /// A later version of Faultline wrote it.
+    TooNew(u32),
+    /// It is longer than every real one, in bytes.
+    TooLong(usize),
+}
+
+impl fmt::Display for ProgressError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            ProgressError::OtherFormat(found) => {
+                write!(
+                    f,
+                    "it begins with `{found}` and not with `{FORMAT},{VERSION}`; choose a file that “Export” saved"
+                )
+            }
+            ProgressError::TooNew(version) => {
+                write!(f, "it was written by a later Faultline (version {version}); reload the page to get that one")
+            }
+            ProgressError::TooLong(bytes) => {
+                write!(f, "it has {bytes} bytes, and a progress file has at most {TEXT_MAX}")
+            }
+        }
+    }
+}
+
+/// What an import changed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Imported {
+    /// Reviews that were new.
+    pub n_added: usize,
+    /// Reviews that were there already.
+    pub n_known: usize,
+}
+
+impl Progress {
+    /// Nothing but a pace.
+    pub fn with(pace: Pace) -> Progress {
+        Progress { pace, ..Progress::default() }
+    }
+
+    /// Reads a text as kept or exported, of this version or an earlier one, and gives the lines that cannot be read.
+    ///
+    /// Each line says for itself what it is, so that a damaged one costs no other, be it the first.
+    ///
+    /// # Errors
+    /// [`ProgressError`]; nothing of such a text is used.
+    pub fn parse(text: &str) -> Result<(Progress, String), ProgressError> {
+        if text.len() > TEXT_MAX {
+            return Err(ProgressError::TooLong(text.len()));
+        }
+        let first = text.lines().next().unwrap_or_default();
+        let version = first.strip_prefix(FORMAT).and_then(|rest| rest.strip_prefix(',')?.trim().parse::<u32>().ok());
+        if let Some(version) = version.filter(|version| *version > VERSION) {
+            return Err(ProgressError::TooNew(version));
+        }
+        let (mut progress, mut damaged) = (Progress::default(), String::new());
+        for line in text.lines().filter(|line| !is_head(line)) {
+            if let Some(review) = Review::parse(line).or_else(|| Review::parse_version_1(line)) {
+                progress.add(&review);
+            } else if let Some(pace) = Pace::parse(line) {
+                // Two files in one text have two of them.
+                progress.pace = if pace.at < progress.pace.at { progress.pace } else { pace };
+            } else {
+                damaged += line;
+                damaged.push('\n');
+            }
+        }
+        if version.is_none() && progress == Progress::default() {
+            return Err(ProgressError::OtherFormat(shortened(first)));
+        }
+        progress.forget_oldest();
+        Ok((progress, damaged))
+    }
+
+    /// The text to keep or to export.
+    pub fn to_text(&self) -> String {
+        let mut text = format!("{FORMAT},{VERSION}\n");
+        if self.pace != Pace::default() {
+            text += &format!("{}\n", self.pace);
+        }
+        text += Review::HEADER;
+        text.push('\n');
+        for review in &self.reviews {
+            text += &format!("{review}\n");
+        }
+        text
+    }
+
+    /// All reviews, in order of time, also those that were taken back.
+    pub fn reviews(&self) -> &[Review] {
+        &self.reviews
+    }
+
+    /// Adds reviews that are not there yet: another tab, another device, one more card.
+    pub fn merge(&mut self, reviews: &[Review]) -> Imported {
+        let n_added = reviews.iter().map(|review| usize::from(self.add(review))).sum();
+        self.forget_oldest();
+        Imported { n_added, n_known: reviews.len() - n_added }
+    }
+
+    /// Adds all that another progress holds.
+    pub fn join(&mut self, other: &Progress) -> Imported {
+        self.pace = self.pace.max(other.pace);
+        self.merge(&other.reviews)
+    }
+
+    /// Adds a review; whether it is a new one.
+    fn add(&mut self, review: &Review) -> bool {
+        let key = (review.at, &review.card);
+        match self.reviews.binary_search_by(|known| (known.at, &known.card).cmp(&key)) {
+            Err(place) => self.reviews.insert(place, review.clone()),
+            Ok(place) if review.prevails_over(&self.reviews[place]) => {
+                self.reviews[place] = review.clone();
+                return false;
+            }
+            Ok(_) => return false,
+        }
+        true
+    }
+
+    fn forget_oldest(&mut self) {
+        self.reviews.drain(..self.reviews.len().saturating_sub(REVIEWS_MAX));
+    }
+
+    /// The latest review of a card.
+    pub fn latest(&self, card: &str) -> Option<&Review> {
+        self.reviews.iter().rev().find(|review| review.rating.is_some() && review.card == card)
+    }
+
+    /// How well each card is known, in their order: in one pass, where cards and reviews are thousands.
+    pub fn standings(&self, cards: &[&str]) -> Vec<Standing> {
+        let order = by_id(cards);
+        let mut standings = vec![Standing::New; cards.len()];
+        for review in self.reviews.iter().filter(|review| review.rating.is_some()) {
+            if let Ok(place) = order.binary_search_by(|at| cards[*at].cmp(&review.card)) {
+                let standing = &mut standings[order[place]];
+                *standing = standing.after(review);
+            }
+        }
+        standings
+    }
+
+    /// How many of these cards were answered, and how many of them are known.
+    pub fn count<'a>(&self, cards: impl Iterator<Item = &'a str>) -> Counts {
+        let cards: Vec<&str> = cards.collect();
+        let standings = self.standings(&cards);
+        Counts {
+            n_cards: cards.len(),
+            n_answered: standings.iter().filter(|standing| **standing != Standing::New).count(),
+            n_known: standings.iter().filter(|standing| **standing == Standing::Known).count(),
+        }
+    }
+}
+
+/// How well a card is known.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Standing {
+    /// It was never answered.
+    New,
+    /// The last answer was wrong.
+    Missed,
+    /// The last answer was right, and could have been a lucky guess.
+    Once,
+    /// Right twice in a row, or once where nothing could be guessed.
+    Known,
+}
+
+impl Standing {
+    fn after(self, review: &Review) -> Standing {
+        let may_be_luck = matches!(review.how, How::Choice | How::Prediction | How::Unsaid);
+        match self {
+            _ if !review.is_right() => Standing::Missed,
+            Standing::New | Standing::Missed if may_be_luck => Standing::Once,
+            _ => Standing::Known,
+        }
+    }
+}
+
+/// Whether a line says nothing of its own: the format, the columns, or nothing at all.
+fn is_head(line: &str) -> bool {
+    let line = line.trim();
+    line.is_empty() || line.starts_with(FORMAT) || line == Review::HEADER || line == HEADER_1
+}
+
+/// The places of ids in the order of the ids.
+pub fn by_id(ids: &[&str]) -> Vec<usize> {
+    let mut order: Vec<usize> = Vec::with_capacity(ids.len());
+    for at in 0..ids.len() {
+        let place = order.partition_point(|before| ids[*before] <= ids[at]);
+        order.insert(place, at);
+    }
+    order
+}
+
+/// How far a student is with some cards.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct Counts {
+    pub n_cards: usize,
+    pub n_answered: usize,
+    /// Not by a lucky guess alone.
+    pub n_known: usize,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use expect_test::{Expect, expect};
+    use proptest::prelude::*;
+    use proptest::sample::select;
+
+    fn review(line: &str) -> Review {
+        Review::parse(line).unwrap_or_else(|| panic!("{line}"))
+    }
+
+    fn check_error(text: &str, expect: Expect) {
+        expect.assert_eq(&Progress::parse(text).expect_err("a faulty text").to_string());
+    }
+
+    #[test]
+    fn another_file_is_refused_with_the_fix() {
+        check_error(
+            "milk,2\neggs,12",
+            expect!["it begins with `milk,2` and not with `faultline-progress,2`; choose a file that “Export” saved"],
+        );
+        check_error(
+            "faultline-progress,9\na,1,good,,,\n",
+            expect!["it was written by a later Faultline (version 9); reload the page to get that one"],
+        );
+    }
+
+    #[test]
+    fn a_damaged_line_costs_itself() {
+        let head = "faultline-progress,2\nsettings,5,retention=85,new=20\ncard,at,rating,how,misconception,zone";
+        let whole = format!("{head}\na,1,good,,,\nb,2,again,,,\nc,3,easy,,,\n");
+        // What is changed, how many reviews are read, and what is left.
+        for (from, to, n, left) in [
+            ("", "", 3, ""),
+            ("c,3,easy,,,\n", "c,3,easy,,,\n\n", 3, ""),
+            ("\n", "\r\n", 3, ""),
+            ("again", "agian", 2, "b,2,agian,,,\n"),
+            ("c,3,easy,,,\n", "c,3,ea", 2, "c,3,ea\n"),
+            ("retention=85", "retention=98", 3, "settings,5,retention=98,new=20\n"),
+            ("card,at,rating", "card,at,raging", 3, "card,at,raging,how,misconception,zone\n"),
+            ("faultline-progress,2", "faultl", 3, "faultl\n"),
+            ("faultline-progress,2\n", "", 3, ""),
+        ] {
+            let (progress, damaged) = Progress::parse(&whole.replace(from, to)).expect("a progress");
+            assert_eq!((progress.reviews().len(), damaged.as_str()), (n, left), "{from:?} as {to:?}");
+        }
+    }
+
+    #[test]
+    fn a_text_of_version_1_is_read_and_written_as_version_2() {
+        let old = "faultline-progress,1\ncard,at,correct,misconception\nb,7,no,majority-suffices\na,5,yes,";
+        let (progress, damaged) = Progress::parse(old).expect("a text of version 1");
+        expect![[r#"
+            faultline-progress,2
+            card,at,rating,how,misconception,zone
+            a,5,good,,,
+            b,7,again,choice,majority-suffices,
+        "#]]
+        .assert_eq(&(progress.to_text() + &damaged));
+    }
+
+    #[test]
+    fn files_of_every_version_open_whole() {
+        for (text, n) in [
+            (include_str!("../../../tests/saved/progress-1.csv"), 48),
+            (include_str!("../../../tests/saved/progress-2.csv"), 51),
+        ] {
+            let (progress, damaged) = Progress::parse(text).expect("it was written by a release");
+            assert_eq!((progress.reviews().len(), damaged.as_str()), (n, ""));
+        }
+        let text = include_str!("../../../tests/saved/progress-2.csv");
+        assert_eq!(Progress::parse(text).expect("of this version").0.to_text(), text);
+    }
+
+    #[test]
+    fn the_same_reviews_twice_count_once() {
+        let mut progress = Progress::default();
+        progress.merge(&[review("a,1,again,,,"), review("b,2,good,,,")]);
+        let again = progress.merge(&[review("b,2,good,,,"), review("a,3,hard,,,")]);
+        assert_eq!(again, Imported { n_added: 1, n_known: 1 });
+        assert_eq!(progress.count(["a", "b", "c"].into_iter()), Counts { n_cards: 3, n_answered: 2, n_known: 0 });
+    }
+
+    #[test]
+    fn one_lucky_guess_is_not_known_yet() {
+        for (answers, standing) in [
+            ("", Standing::New),
+            ("good choice", Standing::Once),
+            ("good choice, easy prediction", Standing::Known),
+            ("good choice, again choice, good choice", Standing::Once),
+            ("good choice, good choice, again choice", Standing::Missed),
+            ("hard recall", Standing::Known),
+            ("again number, good number", Standing::Known),
+            ("good order, undone choice", Standing::Known),
+        ] {
+            let mut progress = Progress::default();
+            for (at, answer) in answers.split(", ").filter(|answer| !answer.is_empty()).enumerate() {
+                progress.merge(&[review(&format!("a,{at},{},,", answer.replace(' ', ",")))]);
+            }
+            assert_eq!(progress.standings(&["b", "a"]), [Standing::New, standing], "{answers}");
+        }
+    }
+
+    #[test]
+    fn a_review_that_was_taken_back_does_not_come_back_from_another_tab() {
+        let (mut here, mut there) = (Progress::default(), Progress::default());
+        here.merge(&[review("a,1,good,,,"), review("a,2,again,,,")]);
+        there.join(&here);
+        here.merge(&[review("a,2,undone,,,")]);
+        assert_eq!(here.join(&there), Imported { n_added: 0, n_known: 2 });
+        assert_eq!(here.latest("a"), Some(&review("a,1,good,,,")));
+        there.join(&here);
+        assert_eq!(there, here);
+    }
+
+    #[test]
+    fn the_oldest_reviews_go_first() {
+        let mut progress = Progress::default();
+        let many: Vec<Review> = (0..REVIEWS_MAX + 5).map(|at| review(&format!("a,{at},good,,,"))).collect();
+        progress.merge(&many);
+        assert_eq!(progress.reviews().len(), REVIEWS_MAX);
+        assert_eq!(progress.reviews()[0].at, 5);
+    }
+
+    #[test]
+    fn the_longest_text_that_can_be_kept_can_be_read() {
+        let [card, belief] = ["c", "m"].map(|letter| letter.repeat(120));
+        let line = review(&format!("{card},{},undone,prediction,{belief},-1440", u64::MAX)).to_string();
+        assert!((line.len() + 1) * REVIEWS_MAX + 200 <= TEXT_MAX);
+    }
+
+    /// Few cards and moments, so that the same review is often said in two ways.
+    fn a_progress() -> impl Strategy<Value = Progress> {
+        let cell = |values: &'static [&'static str]| select(values);
+        let line = (
+            cell(&["a", "b-2"]),
+            0_u64..4,
+            cell(&["again", "good", "easy", "undone"]),
+            cell(&["", "choice", "recall"]),
+            cell(&["", "x"]),
+            cell(&["", "0", "-60"]),
+        );
+        let line = line.prop_map(|(card, at, rating, how, x, zone)| format!("{card},{at},{rating},{how},{x},{zone}"));
+        let pace = (0_u64..3, Pace::RETENTION_PERCENT, 0..=Pace::NEW_A_DAY_MAX);
+        (prop::collection::vec(line, 0..12), pace).prop_map(|(lines, (at, retention_percent, new_a_day))| {
+            let mut progress = Progress::default();
+            progress.merge(&lines.iter().map(|line| review(line)).collect::<Vec<_>>());
+            progress.pace = Pace { at, retention_percent, new_a_day, exam: None };
+            progress
+        })
+    }
+
+    fn joined(one: &Progress, other: &Progress) -> Progress {
+        let mut progress = one.clone();
+        progress.join(other);
+        progress
+    }
+
+    proptest! {
+        #[test]
+        fn any_text_is_read_without_a_panic(
+            text in ".*",
+            lines in "(card|at|settings|retention=|new=|good|again|undone|choice|[0-9,=\n-]){0,60}",
+        ) {
+            let _ = Progress::parse(&text);
+            for head in ["", "faultline-progress,1\n", "faultline-progress,2\n"] {
+                let _ = Progress::parse(&format!("{head}{lines}"));
+                let _ = Progress::parse(&format!("{head}{}\n{lines}", Review::HEADER));
+                let _ = Progress::parse(&format!("{head}{HEADER_1}\n{lines}"));
+            }
+        }
+
+        #[test]
+        fn progress_survives_its_text(progress in a_progress()) {
+            prop_assert_eq!(Progress::parse(&progress.to_text()), Ok((progress, String::new())));
+        }
+
+        #[test]
+        fn joining_is_the_same_in_any_order_and_however_often(
+            (a, b, c) in (a_progress(), a_progress(), a_progress()),
+        ) {
+            prop_assert_eq!(joined(&a, &b), joined(&b, &a));
+            prop_assert_eq!(joined(&joined(&a, &b), &c), joined(&a, &joined(&b, &c)));
+            prop_assert_eq!(joined(&joined(&a, &b), &b), joined(&a, &b));
+            prop_assert_eq!(joined(&a, &a), a);
+        }
+    }
+}

@@ -1,0 +1,85 @@
+//! The pace at which a student wants to study: how much to remember, how much new a day, and for which exam. It is a
+//! line of the progress text; the exam stands there only if there is one, as in `…,new=10,exam=2027-02-01`.
+
+use std::fmt;
+
+use crate::platform::local_date::Day;
+
+/// How a student wants to study, and when that was chosen: the latest choice holds.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Pace {
+    /// Milliseconds since 1970; 0 if nothing was chosen.
+    pub at: u64,
+    /// How likely a card should still be known when it comes again, in per cent: [`Pace::RETENTION_PERCENT`].
+    pub retention_percent: u8,
+    /// How many cards to see for the first time on one day: at most [`Pace::NEW_A_DAY_MAX`].
+    pub new_a_day: u16,
+    /// The day of an exam before which every card is to be seen. Until then it says how many are new on a day.
+    pub exam: Option<Day>,
+}
+
+impl Default for Pace {
+    fn default() -> Pace {
+        Pace { at: 0, retention_percent: 90, new_a_day: 10, exam: None }
+    }
+}
+
+impl Pace {
+    /// Below, most cards are forgotten between two reviews; above, the reviews come every other day.
+    pub const RETENTION_PERCENT: std::ops::RangeInclusive<u8> = 80..=97;
+    /// More than anybody reads on one day.
+    pub const NEW_A_DAY_MAX: u16 = 200;
+    /// How the line begins, which tells it from the others.
+    pub(super) const START: &str = "settings,";
+
+    /// Reads the line.
+    pub(super) fn parse(line: &str) -> Option<Pace> {
+        let mut cells = line.strip_prefix(Pace::START)?.split(',');
+        let at = cells.next()?.parse().ok()?;
+        let retention = cells.next()?.strip_prefix("retention=")?.parse().ok();
+        let new = cells.next()?.strip_prefix("new=")?.parse().ok();
+        let exam = match cells.next() {
+            None => None,
+            Some(cell) => Some(Day::parse(cell.strip_prefix("exam=")?)?),
+        };
+        let pace = Pace {
+            at,
+            retention_percent: retention.filter(|percent| Pace::RETENTION_PERCENT.contains(percent))?,
+            new_a_day: new.filter(|new| *new <= Pace::NEW_A_DAY_MAX)?,
+            exam,
+        };
+        cells.next().is_none().then_some(pace)
+    }
+}
+
+impl fmt::Display for Pace {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Pace { at, retention_percent, new_a_day, exam } = self;
+        write!(f, "{}{at},retention={retention_percent},new={new_a_day}", Pace::START)?;
+        exam.map_or(Ok(()), |day| write!(f, ",exam={day}"))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_pace_is_read_from_its_line_and_kept_in_its_limits() {
+        for line in ["settings,1764000000000,retention=85,new=20", "settings,1,retention=90,new=10,exam=2027-02-01"] {
+            assert_eq!(Pace::parse(line).map(|pace| pace.to_string()).as_deref(), Some(line));
+        }
+        for line in [
+            "settings,1,retention=79,new=1",
+            "settings,1,retention=98,new=1",
+            "settings,1,retention=90,new=201",
+            "settings,1,retention=90",
+            "settings,1,retention=90,new=1,",
+            "settings,1,retention=90,new=1,exam=2027-02-30",
+            "settings,1,retention=90,new=1,exam=2027-02-01,",
+            "settings,x,retention=90,new=1",
+        ] {
+            assert_eq!(Pace::parse(line), None, "{line}");
+        }
+    }
+}

@@ -1,0 +1,360 @@
+//! All cards at a moment: what to ask today, and what there is for a student who wants more.
+
+use super::backlog::{self, AT_ONCE};
+use super::forecast::new_on;
+use super::fsrs_state::{Memory, Scheduler, Step};
+use crate::platform::local_date::{Day, Moment};
+use crate::study::progress::{Pace, Progress, Rating, by_id};
+
+/// The cards with their memories, at a moment.
+pub struct Schedule<'a> {
+    pub(super) scheduler: Scheduler,
+    pub pace: Pace,
+    /// How many cards may be new today; more than on another day if the student asks for more.
+    pub new_today: usize,
+    pub today: Day,
+    /// In the order in which they are to be new.
+    pub(super) cards: Vec<(&'a str, Option<Memory>)>,
+    /// Cards that have waited since a break, in the order in which they come.
+    pub(super) waiting: Vec<&'a str>,
+    /// How many of them are for today.
+    pub(super) n_waiting_today: usize,
+    /// The day of the return, as long as there is something to catch up on: until then no card is new.
+    pub back: Option<Day>,
+    /// The cards that were not known at some try today.
+    missed: Vec<&'a str>,
+}
+
+/// What to ask today.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Plan<'a> {
+    /// First what is due, the longest first; then new cards in their order; then what was not known today.
+    pub queue: Vec<&'a str>,
+    /// Of them, those seen before today or not known today.
+    pub n_due: usize,
+    /// Of them, those never seen.
+    pub n_new: usize,
+    /// After how many days something comes that is not for today, and how many cards are due then.
+    pub next: Option<(u32, usize)>,
+    /// How many cards were answered today.
+    pub n_done: usize,
+    /// How many cards wait since a break, and come on the next days.
+    pub n_waiting: usize,
+    /// How many cards were seen for the first time today, of all and not only of those that are meant.
+    n_started: usize,
+    /// How many cards were never seen and are not for today.
+    pub n_unseen: usize,
+    /// The cards that were not known at some try today.
+    pub missed: Vec<&'a str>,
+}
+
+impl Plan<'_> {
+    /// How many cards "more" are, at most.
+    const MORE: usize = 10;
+
+    /// How many new cards there are for a student who wants more than the day's.
+    pub fn n_more(&self) -> usize {
+        self.n_unseen.min(Plan::MORE)
+    }
+
+    /// How many cards may then be new today: for [`Schedule::allowing`].
+    pub fn with_more(&self) -> usize {
+        self.n_started + Plan::MORE
+    }
+}
+
+impl<'a> Schedule<'a> {
+    /// The cards, in the order in which they are to be new, as the reviews left them.
+    pub fn new(cards: impl Iterator<Item = &'a str>, progress: &Progress, now: Moment) -> Schedule<'a> {
+        let (pace, today) = (progress.pace, now.day());
+        let scheduler = Scheduler::new(pace.retention_percent);
+        let ids: Vec<&str> = cards.collect();
+        let mut histories: Vec<Vec<Step>> = ids.iter().map(|_| Vec::new()).collect();
+        let order = by_id(&ids);
+        for review in progress.reviews().iter().filter(|review| !now.is_before(review)) {
+            let place = order.binary_search_by(|at| ids[*at].cmp(&review.card));
+            if let (Ok(place), Some(rating)) = (place, review.rating) {
+                histories[order[place]].push(Step { day: now.day_of(review), at: review.at, rating });
+            }
+        }
+        let is_missed = |steps: &[Step]| steps.iter().any(|step| step.day == today && step.rating == Rating::Again);
+        let missed = ids.iter().zip(&histories).filter(|(_, steps)| is_missed(steps)).map(|(id, _)| *id).collect();
+        let answered = progress.reviews().iter().filter(|review| review.rating.is_some() && !now.is_before(review));
+        let back = backlog::returned(answered.map(|review| now.day_of(review)), today);
+        let late = back.map_or_else(Vec::new, |back| late(&scheduler, &ids, &histories, back));
+        let cards = ids.into_iter().zip(histories).map(|(id, steps)| (id, scheduler.replay(&steps))).collect();
+        let (waiting, n_waiting_today, new_today) = (Vec::new(), 0, 0);
+        let mut schedule =
+            Schedule { scheduler, pace, new_today, today, cards, waiting, n_waiting_today, back: None, missed };
+        if let Some(back) = back.filter(|_| late.len() > AT_ONCE) {
+            schedule.catch_up(back, late);
+        }
+        if schedule.back.is_none() {
+            let n_seen = schedule.memories().filter(|memory| memory.first < today).count();
+            schedule.new_today = new_on(pace, today, schedule.cards.len() - n_seen);
+        }
+        schedule
+    }
+
+    /// Spreads what waited at the return over some days.
+    fn catch_up(&mut self, back: Day, late: Vec<Late<'a>>) {
+        let n_done = late.iter().filter(|late| late.answered == Some(self.today)).count();
+        let waiting: Vec<&str> = late.iter().filter(|late| late.answered.is_none()).map(|late| late.id).collect();
+        if waiting.len() + n_done > 0 {
+            self.n_waiting_today =
+                backlog::part(waiting.len() + n_done, self.today.since(back)).saturating_sub(n_done).min(waiting.len());
+            (self.waiting, self.back) = (waiting, Some(back));
+        }
+    }
+
+    /// The memories of the cards that were seen.
+    pub(super) fn memories(&self) -> impl Iterator<Item = &Memory> {
+        self.cards.iter().filter_map(|(_, memory)| memory.as_ref())
+    }
+
+    /// How many cards were seen for the first time today.
+    pub(super) fn n_started(&self) -> usize {
+        self.memories().filter(|memory| memory.first == self.today).count()
+    }
+
+    /// Lets so many cards be new today, if the pace has fewer.
+    #[must_use]
+    pub fn allowing(self, n_today: usize) -> Schedule<'a> {
+        Schedule { new_today: self.new_today.max(n_today), ..self }
+    }
+
+    /// What to ask today of the cards that are meant. New cards are counted over all.
+    pub fn plan(&self, is_meant: impl Fn(&str) -> bool) -> Plan<'a> {
+        let n_started = self.n_started();
+        let mut n_new_left = self.new_today.saturating_sub(n_started);
+        let missed = self.missed.iter().copied().filter(|id| is_meant(id)).collect();
+        let put_off = &self.waiting[self.n_waiting_today..];
+        let mut plan = Plan { n_started, missed, ..Plan::default() };
+        let (mut due, mut new, mut again) = (Vec::new(), Vec::new(), Vec::new());
+        for (id, memory) in self.cards.iter().filter(|(id, _)| is_meant(id)) {
+            match memory {
+                None if n_new_left > 0 => {
+                    n_new_left -= 1;
+                    new.push(*id);
+                }
+                None => plan.n_unseen += 1,
+                Some(_) if put_off.contains(id) => plan.n_waiting += 1,
+                Some(memory) if memory.is_again && memory.last >= self.today => ranked(&mut again, memory.last_at, id),
+                Some(memory) => match self.scheduler.due(memory) {
+                    due_on if due_on <= self.today => ranked(&mut due, due_on, id),
+                    due_on => plan.next = Some(sooner(plan.next, due_on.since(self.today))),
+                },
+            }
+        }
+        if plan.n_waiting > 0 {
+            let n_known = plan.next.filter(|(days, _)| *days == 1).map_or(0, |(_, n)| n);
+            plan.next = Some((1, n_known + backlog::part(plan.n_waiting, 1)));
+        } else if plan.n_unseen > 0 && new_on(self.pace, self.today.plus(1), plan.n_unseen) > 0 {
+            plan.next = Some(plan.next.filter(|(days, _)| *days == 1).unwrap_or((1, 0)));
+        }
+        let is_done = |(id, memory): &&(&str, Option<Memory>)| {
+            is_meant(id) && memory.as_ref().is_some_and(|memory| memory.last >= self.today)
+        };
+        plan.n_done = self.cards.iter().filter(is_done).count();
+        (plan.n_due, plan.n_new) = (due.len() + again.len(), new.len());
+        let ids = |ranked: Vec<(Day, &'a str)>| ranked.into_iter().map(|(_, id)| id);
+        plan.queue = ids(due).chain(new).chain(again.into_iter().map(|(_, id)| id)).collect();
+        plan
+    }
+
+    /// After how many days a card would come again, by each rating from the worst.
+    pub fn intervals(&self, card: &str) -> [u32; 4] {
+        let memory = self.cards.iter().find(|(id, _)| *id == card).and_then(|(_, memory)| memory.as_ref());
+        self.scheduler.intervals(memory, self.today)
+    }
+}
+
+/// A card that was due when its student came back.
+struct Late<'a> {
+    id: &'a str,
+    /// The day of the first answer since.
+    answered: Option<Day>,
+}
+
+/// The cards that were due on the day of a return, the longest first.
+fn late<'a>(scheduler: &Scheduler, ids: &[&'a str], histories: &[Vec<Step>], back: Day) -> Vec<Late<'a>> {
+    let mut late = Vec::new();
+    for (id, steps) in ids.iter().zip(histories) {
+        let (before, since) = steps.split_at(steps.partition_point(|step| step.day < back));
+        let due = scheduler.replay(before).map(|memory| scheduler.due(&memory));
+        if let Some(due) = due.filter(|due| *due <= back) {
+            let answered = since.first().map(|step| step.day);
+            let place = late.partition_point(|(before, _): &(Day, Late)| *before <= due);
+            late.insert(place, (due, Late { id, answered }));
+        }
+    }
+    late.into_iter().map(|(_, late)| late).collect()
+}
+
+/// Puts a card behind those of its rank.
+fn ranked<'a, R: PartialOrd>(list: &mut Vec<(R, &'a str)>, rank: R, id: &'a str) {
+    let place = list.partition_point(|(before, _)| *before <= rank);
+    list.insert(place, (rank, id));
+}
+
+fn sooner(next: Option<(u32, usize)>, days: u32) -> (u32, usize) {
+    match next {
+        Some((known, n)) if known < days => (known, n),
+        Some((known, n)) if known == days => (known, n + 1),
+        _ => (days, 1),
+    }
+}
+
+#[cfg(test)]
+pub(super) mod tests {
+    use super::*;
+    use crate::content;
+    use crate::study::progress::Review;
+    use expect_test::{Expect, expect};
+    use faultline_model::prng;
+    use rand::RngExt;
+
+    const HOUR_MS: u64 = 3_600_000;
+    const DAY_MS: u64 = 24 * HOUR_MS;
+    pub const CARDS: [&str; 6] = ["f", "e", "d", "c", "b", "a"];
+
+    /// Noon of a day, in UTC.
+    pub fn noon(day: u64) -> Moment {
+        Moment { at: day * DAY_MS + 12 * HOUR_MS, zone_min: 0 }
+    }
+
+    /// Reviews as `card day.hour rating`.
+    pub fn progress(reviews: &str) -> Progress {
+        let mut progress = Progress::default();
+        progress.pace.new_a_day = 2;
+        for text in reviews.split(", ").filter(|text| !text.is_empty()) {
+            let [card, time, rating] = text.split(' ').collect::<Vec<_>>()[..] else { panic!("{text}") };
+            let (day, hour) = time.split_once('.').expect("a day and an hour");
+            let [day, hour] = [day, hour].map(|number| number.parse::<u64>().expect("a number"));
+            let line = format!("{card},{},{rating},recall,,0", day * DAY_MS + hour * HOUR_MS);
+            progress.merge(&[Review::parse(&line).expect("a review")]);
+        }
+        progress
+    }
+
+    fn check(reviews: &str, day: u64, expect: Expect) {
+        let progress = progress(reviews);
+        let plan = Schedule::new(CARDS.into_iter(), &progress, noon(day)).plan(|_| true);
+        let next = plan.next.map_or("never".to_owned(), |(days, n)| format!("{n} in {days} days"));
+        expect.assert_eq(&format!("{} · {} due, {} new · {next}", plan.queue.join(" "), plan.n_due, plan.n_new));
+    }
+
+    #[test]
+    fn a_day_brings_what_is_due_then_what_is_new_then_what_was_not_known() {
+        check("", 100, expect!["f e · 0 due, 2 new · 0 in 1 days"]);
+        check("f 100.9 good", 100, expect!["e · 0 due, 1 new · 0 in 1 days"]);
+        check("f 100.9 again", 100, expect!["e f · 1 due, 1 new · 0 in 1 days"]);
+        check("f 100.9 again, e 100.10 hard", 100, expect!["f · 1 due, 0 new · 1 in 1 days"]);
+        check("f 100.9 good, e 100.10 hard", 100, expect![" · 0 due, 0 new · 1 in 1 days"]);
+        check("f 100.9 good, e 100.10 hard", 101, expect!["e d c · 1 due, 2 new · 1 in 1 days"]);
+        check("f 100.9 good, e 100.10 hard", 110, expect!["e f d c · 2 due, 2 new · 0 in 1 days"]);
+        // Not known yesterday: due since yesterday, and so the first.
+        check("f 100.9 good, e 101.10 again", 102, expect!["e f d c · 2 due, 2 new · 0 in 1 days"]);
+    }
+
+    #[test]
+    fn two_cards_that_were_not_known_take_turns() {
+        check("e 100.9 again, f 100.10 again", 100, expect!["e f · 2 due, 0 new · 0 in 1 days"]);
+        check("e 100.9 again, f 100.10 again, e 100.11 again", 100, expect!["f e · 2 due, 0 new · 0 in 1 days"]);
+    }
+
+    #[test]
+    fn whoever_wants_more_gets_ten_new_cards_and_the_mistakes_of_the_day() {
+        let progress = progress("f 99.9 again, f 100.9 good, e 100.10 again, e 100.11 good, d 100.12 good");
+        let schedule = Schedule::new(CARDS.into_iter(), &progress, noon(100));
+        let plan = schedule.plan(|_| true);
+        assert_eq!((plan.queue.len(), plan.n_more(), plan.missed.as_slice()), (0, 3, &["e"][..]));
+        let more = schedule.allowing(plan.with_more()).plan(|_| true);
+        assert_eq!((more.queue.as_slice(), more.n_more()), (&["c", "b", "a"][..], 0));
+        // The day after has the usual pace, and its own mistakes.
+        let plan = Schedule::new(CARDS.into_iter(), &progress, noon(101)).plan(|_| true);
+        assert_eq!((plan.n_new, plan.missed.len()), (2, 0));
+    }
+
+    #[test]
+    fn a_review_that_was_taken_back_leaves_no_trace() {
+        check("f 100.9 undone", 100, expect!["f e · 0 due, 2 new · 0 in 1 days"]);
+    }
+
+    #[test]
+    fn a_review_from_the_future_waits_for_its_day() {
+        let by_a_wrong_clock = "f 100.9 good, f 4000.9 easy";
+        check(by_a_wrong_clock, 101, expect!["e d · 0 due, 2 new · 1 in 1 days"]);
+        check(by_a_wrong_clock, 103, expect!["f e d · 1 due, 2 new · 0 in 1 days"]);
+        // An hour fast, which is no fault worth a question.
+        check("f 100.13 good", 100, expect!["e · 0 due, 1 new · 0 in 1 days"]);
+    }
+
+    #[test]
+    fn reviews_past_midnight_belong_to_the_evening() {
+        check("f 101.2 good, e 101.3 good", 101, expect!["d c · 0 due, 2 new · 2 in 1 days"]);
+        check("f 101.2 good, e 101.3 good", 102, expect!["f e d c · 2 due, 2 new · 0 in 1 days"]);
+    }
+
+    #[test]
+    fn one_topic_is_asked_alone_but_new_cards_are_counted_over_all() {
+        let progress = progress("f 100.9 good, a 90.9 good");
+        let schedule = Schedule::new(CARDS.into_iter(), &progress, noon(100));
+        let plan = schedule.plan(|id| matches!(id, "a" | "b" | "c"));
+        assert_eq!(plan.queue, ["a", "c"]);
+        assert_eq!((plan.n_due, plan.n_new), (1, 1));
+    }
+
+    /// What came of a month in which a student studied every evening, ten new cards a day, and knew each card as often
+    /// as its memory says.
+    struct Month {
+        n_seen: usize,
+        /// Cards on the longest evening.
+        most: u64,
+        /// Of the cards that were due, those asked and those known.
+        n_asked: usize,
+        n_known: usize,
+    }
+
+    fn month() -> Month {
+        let ids: Vec<&str> = content::open_topics().flat_map(|topic| content::card_ids(topic.id)).copied().collect();
+        let mut luck = prng::stream(1, "a month of study", "student");
+        let mut progress = Progress::default();
+        let mut month = Month { n_seen: 0, most: 0, n_asked: 0, n_known: 0 };
+        for day in 1_000..1_030 {
+            for n_today in 0.. {
+                let now = Moment { at: day * DAY_MS + 19 * HOUR_MS + n_today * 30_000, zone_min: 0 };
+                let schedule = Schedule::new(ids.iter().copied(), &progress, now);
+                let Some(card) = schedule.plan(|_| true).queue.first().copied() else { break };
+                let memory = schedule.cards.iter().find(|(id, _)| *id == card).and_then(|(_, memory)| *memory);
+                let before = memory.map(|memory| f64::from(memory.recall(schedule.today)));
+                let is_known = luck.random_bool(before.unwrap_or(0.6));
+                match before {
+                    None => month.n_seen += 1,
+                    // Asked again on the same evening, it is known for certain.
+                    Some(recall) if recall > 0.999 => {}
+                    Some(_) => {
+                        (month.n_asked, month.n_known) = (month.n_asked + 1, month.n_known + usize::from(is_known))
+                    }
+                }
+                let rating = if is_known { "good" } else { "again" };
+                let line = format!("{card},{},{rating},recall,,0", now.at);
+                progress.merge(&[Review::parse(&line).expect("a review")]);
+                month.most = month.most.max(n_today + 1);
+                assert!(n_today < 150, "day {day} does not end");
+            }
+        }
+        month
+    }
+
+    #[test]
+    fn a_month_of_ten_new_cards_a_day_stays_a_matter_of_minutes_and_is_remembered() {
+        let Month { n_seen, most, n_asked, n_known } = month();
+        assert_eq!(n_seen, 300, "ten new cards every day");
+        assert!((30..90).contains(&most), "{most} cards on the longest evening");
+        // The pace asks for 90 % unless it is changed; a card not known yesterday fades within the shortest interval,
+        // which is a day.
+        let share = n_known as f64 / n_asked as f64;
+        assert!((0.85..0.93).contains(&share), "{n_known} of {n_asked} known");
+    }
+}

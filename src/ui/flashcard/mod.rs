@@ -1,0 +1,126 @@
+//! A card: question, think, choose or reveal, then the answer, why, the run that proves it, and how well it was known.
+//!
+//! A card may ask for a number ([`super::numbered`]), an order ([`super::ordering`]) or what a run will show
+//! ([`super::run_frame`]). What the page can mark it marks; the student then says how well a right answer was known.
+//!
+//! The keys 1 to 4 choose an answer or say how well it was known, Enter or Space reveals and goes on; they work while
+//! the focus is in the card, where no browser and no screen reader has another use for them. A click beside all
+//! controls leaves the focus nowhere, so the card takes it back.
+
+pub mod answer_event;
+mod answering;
+pub mod choices;
+pub mod numeric;
+pub mod ordering;
+pub mod prediction_iframe;
+mod ratings;
+pub mod shortcuts;
+mod view;
+
+use gloo::events::EventListener;
+use yew::prelude::*;
+
+use self::answering::{Answering, Stage};
+pub use self::ratings::when;
+use super::rich_text::{definitions, rich_text};
+use crate::content::{Card, Inline, Kind, note_on};
+use crate::platform::browser;
+use crate::study::practice::Asked;
+use crate::study::progress::{Review, use_progress};
+use crate::study::shuffle::Arranged;
+use crate::study::shuffle::shuffled_again;
+
+#[derive(Properties, PartialEq)]
+pub struct QuestionProps {
+    pub card: &'static Card,
+    /// Where the card stands among others, such as "3 of 12".
+    #[prop_or_default]
+    pub place: AttrValue,
+    /// By what a numeric card draws its numbers, and choices have their order; by the number of reviews where absent.
+    #[prop_or_default]
+    pub seed: Option<u64>,
+    /// Whether the reviews are for this visit alone: practice is not spaced, and schedules nothing.
+    #[prop_or_default]
+    pub is_practice: bool,
+    /// Told of each review, also of one that replaces the one before.
+    #[prop_or_default]
+    pub on_review: Callback<Review>,
+    /// Asked to go on, by key.
+    #[prop_or_default]
+    pub on_next: Callback<()>,
+}
+
+/// One card.
+#[component]
+pub fn Question(props: &QuestionProps) -> Html {
+    let card = props.card;
+    let progress = use_progress();
+    // Counted once: a review is no reason to ask something else at once.
+    let time = *use_state(|| {
+        let n_reviews = || progress.progress.reviews().iter().filter(|review| review.card == card.id).count() as u64;
+        props.seed.unwrap_or_else(n_reviews)
+    });
+    let asked = use_state(|| Asked::of(card, time));
+    let typed = use_state(String::new);
+    let fault = use_state(String::new);
+    let arranged = use_state(|| Arranged::again(steps_of(card).len(), &card.id, time));
+    let answering = Answering {
+        card,
+        order: shuffled_again(card.distractors.len() + 1, &card.id, time),
+        asked,
+        typed,
+        fault,
+        arranged,
+        stage: use_state(|| Stage::Thinking),
+        progress,
+        is_practice: props.is_practice,
+        on_review: props.on_review.clone(),
+        on_next: props.on_next.clone(),
+    };
+    use_effect_with((), |()| {
+        let document = browser::document().expect("effects run in a browser");
+        let listener = EventListener::new(&document, "click", |_| browser::focus_if_idle(".prompt"));
+        move || drop(listener)
+    });
+    let (for_rating, for_key) = (answering.clone(), answering.clone());
+    let on_rate = Callback::from(move |rating| for_rating.rate(rating));
+    let onkeydown = Callback::from(move |event: KeyboardEvent| for_key.on_key(&event));
+    let prompt = (*answering.asked).as_ref().map_or_else(|| card.prompt.clone(), |asked| asked.text(&card.prompt));
+    html! {
+        <article class="card" aria-label={format!("Card {}", props.place)} {onkeydown}>
+            <div>
+                <p class="card-place">{ &props.place }</p>
+                <h2 class="prompt" tabindex="-1">{ rich_text(&prompt) }</h2>
+                { answering.view() }
+                { answering.after(&on_rate) }
+            </div>
+            { answering.run() }
+            { definitions(texts_of(card)) }
+        </article>
+    }
+}
+
+fn steps_of(card: &'static Card) -> &'static [Vec<Inline>] {
+    match &card.kind {
+        Kind::Order(steps) => steps,
+        _ => &[],
+    }
+}
+
+/// Every text that the card can show.
+fn texts_of(card: &'static Card) -> impl Iterator<Item = &'static [Inline]> {
+    let wrong = card
+        .distractors
+        .iter()
+        .flat_map(|distractor| [Some(distractor.text.as_slice()), note_on(distractor).map(|note| note.because)]);
+    let own = [&card.prompt, &card.answer, &card.why].into_iter().chain(steps_of(card));
+    own.map(Vec::as_slice).chain(wrong.flatten())
+}
+
+/// A choice by its place in the card: 0 is the answer.
+pub fn choice_text(card: &Card, at: usize) -> &[Inline] {
+    match at.checked_sub(1) {
+        None => &card.answer,
+        Some(at) => &card.distractors[at].text,
+    }
+}

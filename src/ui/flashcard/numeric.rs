@@ -1,0 +1,128 @@
+//! A question for a number: a field, how what was typed is read, and the working.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::content::{Card, Unit};
+use crate::study::practice::{Asked, Value, Verdict, answer};
+use crate::ui::rich_text::rich_text;
+use crate::ui::widgets::nothing;
+
+/// An answer that was checked.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Checked {
+    /// As it was typed.
+    pub typed: String,
+    /// As it was read.
+    pub read: String,
+    pub verdict: Verdict,
+}
+
+impl Checked {
+    /// Reads and judges what was typed.
+    ///
+    /// # Errors
+    /// What cannot be read, and what could.
+    pub fn of(typed: &str, asked: &Asked, unit: Unit) -> Result<Checked, String> {
+        let (value, verdict): (Value, Verdict) = asked.check(typed)?;
+        Ok(Checked { typed: typed.trim().to_owned(), read: value.shown(unit), verdict })
+    }
+}
+
+/// The field, while one thinks; `fault` is what was wrong with the last text.
+pub fn number_field(typed: &str, fault: &str, unit: Unit, on_type: Callback<String>, on_check: &Callback<()>) -> Html {
+    let oninput = {
+        let on_type = on_type.clone();
+        Callback::from(move |event: InputEvent| {
+            let field: HtmlInputElement = event.target_unchecked_into();
+            on_type.emit(field.value());
+        })
+    };
+    let on_check = on_check.clone();
+    let onsubmit = Callback::from(move |event: SubmitEvent| {
+        event.prevent_default();
+        on_check.emit(());
+    });
+    html! {
+        <form {onsubmit}>
+            <label for="number-answer">{ "Your answer" }</label>
+            <p class="hint" id="number-hint">{ format!("Write {}.", answer::example(unit)) }</p>
+            <div class="number-line">
+                <input id="number-answer" type="text" inputmode="decimal" autocomplete="off" spellcheck="false"
+                    maxlength="60" value={typed.to_owned()} {oninput} aria-describedby="number-hint number-fault"
+                    aria-invalid={(!fault.is_empty()).to_string()} />
+                { unit_keys(typed, unit, on_type) }
+                <button type="submit" class="primary">{ "Check" }</button>
+            </div>
+            <p id="number-fault" class="fault" role="status">{ fault }</p>
+        </form>
+    }
+}
+
+/// A button for each unit that the answer may have: a phone's keypad for numbers has no letters. A press leaves the
+/// focus where it is, so that the keypad stays.
+pub fn unit_keys(typed: &str, unit: Unit, on_type: Callback<String>) -> Html {
+    let units: &[&str] = match unit {
+        Unit::Duration => &["d", "h", "min", "s"],
+        Unit::Ms => &["ms", "s"],
+        Unit::Percent => &["%"],
+        Unit::Share => &["/", "%"],
+        Unit::Count => return nothing(),
+    };
+    let stay = Callback::from(|event: MouseEvent| event.prevent_default());
+    let key = |unit: &&'static str| {
+        let text = with_unit(typed, unit);
+        let onclick = on_type.reform(move |_: MouseEvent| text.clone());
+        html! { <button key={*unit} type="button" onmousedown={stay.clone()} {onclick}>{ *unit }</button> }
+    };
+    html! { <span class="unit-keys" role="group" aria-label="Units">{ for units.iter().map(key) }</span> }
+}
+
+/// What was typed, with a unit in the place of one that stands at its end.
+fn with_unit(typed: &str, unit: &str) -> String {
+    let number = typed.trim_end_matches(|letter: char| !letter.is_ascii_digit());
+    match unit {
+        _ if number.is_empty() => typed.to_owned(),
+        "/" => format!("{number}/"),
+        // Another number may follow: 43 min 50 s.
+        _ => format!("{number} {unit} "),
+    }
+}
+
+/// What came of it: right, near or not, beside the model's answer and how it is worked out.
+pub fn number_result(checked: &Checked, card: &Card, asked: &Asked) -> Html {
+    let (class, sign) = match checked.verdict {
+        Verdict::Right => ("right", "✓ Right"),
+        Verdict::Near => ("wrong", "✗ Close, but not within the tolerance"),
+        Verdict::Wrong => ("wrong", "✗ Not quite"),
+    };
+    let read = if checked.read == checked.typed { String::new() } else { format!(", read as {}", checked.read) };
+    html! {
+        <div role="status">
+            <p class={format!("checked {class}")}>
+                <strong>{ sign }</strong>{ format!(": you wrote {}{read}.", checked.typed) }
+            </p>
+            <div class="answer">
+                <p>{ rich_text(&asked.text(&card.answer)) }</p>
+                <p class="working">{ asked.working() }</p>
+            </div>
+        </div>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_time_is_typed_with_digits_and_the_keys_for_units() {
+        let mut typed = String::new();
+        for key in ["min", "43", "s", "min", "50", "s"] {
+            typed = if key.parse::<u32>().is_ok() { typed + key } else { with_unit(&typed, key) };
+        }
+        assert_eq!(typed, "43 min 50 s ");
+        assert!(answer::parse(&typed, Unit::Duration).is_ok());
+        assert_eq!(with_unit(&with_unit("1", "/"), "%"), "1 % ");
+        assert!(answer::parse(&(with_unit("1", "/") + "3"), Unit::Share).is_ok());
+    }
+}

@@ -1,0 +1,189 @@
+//! A question for an order: steps that are moved by buttons, by Alt and an arrow, or dragged, then each marked.
+
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::content::{Inline, plain};
+use crate::platform::browser;
+use crate::study::shuffle::{Arranged, moved};
+use crate::ui::rich_text::definition;
+
+/// The steps, while one thinks.
+pub fn to_arrange(
+    steps: &[Vec<Inline>],
+    arranged: &Arranged,
+    set: &UseStateSetter<Arranged>,
+    on_check: &Callback<MouseEvent>,
+) -> Html {
+    let announcement = arranged.moved_to.map(|place| {
+        let step = plain(&steps[arranged.order[place]]);
+        format!("{step}: now {} of {}", place + 1, arranged.order.len())
+    });
+    let texts: Vec<&[Inline]> = arranged.order.iter().map(|step| steps[*step].as_slice()).collect();
+    let (order, set) = (arranged.order.clone(), set.clone());
+    let on_move = Callback::from(move |by: [usize; 2]| {
+        set.set(Arranged { order: moved(&order, by), moved_to: Some(by[1]) });
+    });
+    html! {
+        <div>
+            { movable(&texts, &on_move) }
+            <p class="hidden-name" role="status">{ announcement }</p>
+            <p><button type="button" class="primary" onclick={on_check.clone()}>{ "Check" }</button></p>
+        </div>
+    }
+}
+
+/// Steps in the order in which they stand, each with what moves it. `on_move` hears from which place to which.
+pub fn movable(steps: &[&[Inline]], on_move: &Callback<[usize; 2]>) -> Html {
+    let step = |(place, text): (usize, &&[Inline])| {
+        let mover = |to: Option<usize>, button: &'static str| {
+            let on_move = on_move.clone();
+            move || {
+                let Some(to) = to else { return };
+                on_move.emit([place, to]);
+                // Buttons stay with their places, so the focus follows the step.
+                browser::focus(&format!("#step-{to}-{button}"));
+            }
+        };
+        let tool = |to: Option<usize>, label: &'static str, button: &'static str, sign: &'static str| {
+            let act = mover(to, button);
+            let onclick = Callback::from(move |_: MouseEvent| act());
+            html! {
+                <button type="button" id={format!("step-{place}-{button}")} {onclick} aria-keyshortcuts={label}
+                    aria-disabled={to.is_none().to_string()} aria-label={format!("Move {button}: {}", plain(text))}>
+                    { sign }
+                </button>
+            }
+        };
+        let (up, down) = (place.checked_sub(1), Some(place + 1).filter(|to| *to < steps.len()));
+        let (by_up, by_down) = (mover(up, "up"), mover(down, "down"));
+        let onkeydown = Callback::from(move |event: KeyboardEvent| {
+            match (event.alt_key(), event.key().as_str()) {
+                (true, "ArrowUp") => by_up(),
+                (true, "ArrowDown") => by_down(),
+                _ => return,
+            }
+            event.prevent_default();
+        });
+        html! {
+            <li key={place} {onkeydown}>
+                <span class="grip" aria-hidden="true"></span>
+                <span class="step-text">{ definition(text) }</span>
+                { tool(up, "Alt+ArrowUp", "up", "↑") }
+                { tool(down, "Alt+ArrowDown", "down", "↓") }
+            </li>
+        }
+    };
+    let on_move = on_move.clone();
+    let onpointermove = Callback::from(move |event: PointerEvent| {
+        if let Some(by) = dragged(&event) {
+            on_move.emit(by);
+        }
+    });
+    html! {
+        <div>
+            <p class="hint">
+                { "Put the earliest step first. Drag a step, press its arrows, or press Alt and an arrow key." }
+            </p>
+            <ol class="to-order" onpointerdown={Callback::from(|event| { hold(&event); })} {onpointermove}>
+                { for steps.iter().enumerate().map(step) }
+            </ol>
+        </div>
+    }
+}
+
+/// The mark of the step that is being dragged. It is the pointer's and not the page's, which knows orders alone.
+const HELD: &str = "data-held";
+
+/// Takes hold of the step under the pointer, unless that is on one of its buttons.
+fn hold(event: &PointerEvent) -> Option<()> {
+    let target = event.target_dyn_into::<Element>()?;
+    if event.button() != 0 || target.closest("button").ok()?.is_some() {
+        return None;
+    }
+    let step = target.closest(".to-order > li").ok()??;
+    let list = step.parent_element()?;
+    for other in steps_of(&list) {
+        let _ = other.remove_attribute(HELD);
+    }
+    step.set_attribute(HELD, "").ok()?;
+    list.set_pointer_capture(event.pointer_id()).ok()
+}
+
+/// From which place to which the pointer has dragged the step that it holds.
+fn dragged(event: &PointerEvent) -> Option<[usize; 2]> {
+    let list = event.target_dyn_into::<Element>()?.closest(".to-order").ok()??;
+    if !list.has_pointer_capture(event.pointer_id()) {
+        return None;
+    }
+    let steps: Vec<Element> = steps_of(&list).collect();
+    let from = steps.iter().position(|step| step.has_attribute(HELD))?;
+    let middles = steps.iter().map(|step| {
+        let area = step.get_bounding_client_rect();
+        area.top() + area.height() / 2.0
+    });
+    let to = place_for(from, f64::from(event.client_y()), middles);
+    if from == to {
+        return None;
+    }
+    steps[from].remove_attribute(HELD).ok()?;
+    steps[to].set_attribute(HELD, "").ok()?;
+    Some([from, to])
+}
+
+fn steps_of(list: &Element) -> impl Iterator<Item = Element> {
+    std::iter::successors(list.first_element_child(), Element::next_element_sibling)
+}
+
+/// Where a step belongs that is held at a height: behind all others whose middles are above. So steps of different
+/// heights do not jump to and fro.
+fn place_for(held: usize, y: f64, middles: impl Iterator<Item = f64>) -> usize {
+    middles.enumerate().filter(|(place, middle)| *place != held && *middle < y).count()
+}
+
+/// The steps as they were put, each marked; right is the order as a whole.
+pub fn arranged_result(steps: &[Vec<Inline>], order: &[usize]) -> Html {
+    let step = |(place, step): (usize, &usize)| {
+        let (class, mark) = match place == *step {
+            true => ("right", "✓ ".to_owned()),
+            false => ("wrong", format!("✗ comes as number {}: ", step + 1)),
+        };
+        html! { <li key={place} {class}><span class="mark">{ mark }</span>{ definition(&steps[*step]) }</li> }
+    };
+    let n_right = order.iter().enumerate().filter(|(place, step)| place == *step).count();
+    let verdict = match n_right {
+        n if n == order.len() => "✓ Right: every step is in its place.".to_owned(),
+        n => format!(
+            "✗ Not quite: {n} of {} steps are in their places, and every step must be in its place.",
+            order.len()
+        ),
+    };
+    html! {
+        <div role="status">
+            <p class={if n_right == order.len() { "checked right" } else { "checked wrong" }}>{ verdict }</p>
+            <ol class="ordered">{ for order.iter().enumerate().map(step) }</ol>
+            if n_right < order.len() {
+                <div class="answer">
+                    <ol>{ for steps.iter().map(|step| html! { <li>{ definition(step) }</li> }) }</ol>
+                </div>
+            } else {
+                <p hidden=true></p>
+            }
+        </div>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_dragged_step_passes_the_others_by_their_middles() {
+        // Steps of heights 20, 20, 60 and 20, from the top.
+        let place = |held, y| place_for(held, y, [10.0, 30.0, 70.0, 110.0].into_iter());
+        assert_eq!([5.0, 29.0, 31.0, 69.0, 71.0, 500.0].map(|y| place(0, y)), [0, 0, 1, 1, 2, 3]);
+        assert_eq!([500.0, 100.0, 69.0, 15.0, -5.0].map(|y| place(3, y)), [3, 3, 2, 1, 0]);
+        assert_eq!(moved(&[4, 5, 6, 7], [0, 2]), [5, 6, 4, 7]);
+        assert_eq!(moved(&[4, 5, 6, 7], [3, 1]), [4, 7, 5, 6]);
+    }
+}

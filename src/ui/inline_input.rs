@@ -1,0 +1,78 @@
+//! A number within a sentence. What cannot be used is explained below it; the last good number stays in force, and
+//! comes back when the blank is left.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::format::grouped;
+
+#[derive(Properties, PartialEq)]
+pub struct BlankProps {
+    /// What the number is, for those who do not see the sentence.
+    pub name: &'static str,
+    /// The setting that it is, if a teacher can lock it.
+    #[prop_or_default]
+    pub setting: Option<&'static str>,
+    /// The least and the greatest number.
+    pub range: [u32; 2],
+    pub number: u32,
+    /// Gets a number, and whether it continues a run of typing.
+    pub on_give: Callback<(u32, bool)>,
+}
+
+/// The blank.
+#[component]
+pub fn Blank(props: &BlankProps) -> Html {
+    let BlankProps { name, setting, range, number, on_give } = props;
+    let typed = use_state(|| None::<String>);
+    let text = typed.as_ref().map_or_else(|| number.to_string(), Clone::clone);
+    let fault = typed.as_ref().and_then(|text| read(text, *range).err());
+    let oninput = {
+        let (typed, on_give, range, is_typing) = (typed.setter(), on_give.clone(), *range, typed.is_some());
+        Callback::from(move |event: InputEvent| {
+            let text = event.target_unchecked_into::<HtmlInputElement>().value();
+            if let Ok(number) = read(&text, range) {
+                on_give.emit((number, is_typing));
+            }
+            typed.set(Some(text));
+        })
+    };
+    let onblur = {
+        let typed = typed.setter();
+        Callback::from(move |_: FocusEvent| typed.set(None))
+    };
+    let size = text.chars().count().clamp(2, 8).to_string();
+    html! {
+        <span class="blank">
+            <input type="text" inputmode="numeric" autocomplete="off" aria-label={*name} data-key={*setting} {size}
+                value={text} aria-invalid={fault.is_some().then_some("true")} {oninput} {onblur} />
+            <span class="fault" role="status">{ fault }</span>
+        </span>
+    }
+}
+
+/// The number in a text as people write it, with spaces or commas between thousands.
+///
+/// # Errors
+/// What can be written.
+pub fn read(text: &str, [min, max]: [u32; 2]) -> Result<u32, String> {
+    let digits: String = text.chars().filter(|c| !matches!(c, ' ' | ',' | '\u{a0}' | '\u{202f}')).collect();
+    let number = digits.parse().ok().filter(|number| (min..=max).contains(number));
+    number.ok_or_else(|| format!("Write a whole number from {} to {}.", grouped(min.into()), grouped(max.into())))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn numbers_are_read_as_people_write_them() {
+        assert_eq!(
+            [" 300", "1,200", "1\u{202f}200"].map(|text| read(text, [1, 2_000])),
+            [Ok(300), Ok(1_200), Ok(1_200)]
+        );
+        for text in ["", "0", "2,001", "-3", "40 ms", "1.5"] {
+            assert_eq!(read(text, [1, 2_000]), Err("Write a whole number from 1 to 2,000.".to_owned()), "{text}");
+        }
+    }
+}

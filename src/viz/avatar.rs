@@ -1,0 +1,130 @@
+//! The people of our stories, as pictures draw them.
+
+use yew::prelude::*;
+
+use super::primitives::text;
+
+/// How somebody feels about an answer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Mood {
+    Calm,
+    Good,
+    Bad,
+}
+
+impl Mood {
+    /// Its name in the style sheet.
+    pub fn class(self) -> &'static str {
+        match self {
+            Mood::Calm => "calm",
+            Mood::Good => "good",
+            Mood::Bad => "bad",
+        }
+    }
+
+    fn mouth(self) -> &'static str {
+        match self {
+            Mood::Calm => "M-4 5H4",
+            Mood::Good => "M-6 3Q0 9 6 3",
+            Mood::Bad => "M-5 7Q0 3 5 7",
+        }
+    }
+}
+
+/// Head and shoulders around (0, 0), some 74 wide and 85 high. People by number: Ana, Ben, Cleo, and others like them.
+pub fn face(person: u8, mood: Mood) -> Html {
+    let has_glasses = person % 3 == 1;
+    html! {
+        <>
+            <path class="body" d="M-37 46C-37 27-24 20-8 18H8C24 20 37 27 37 46Z" />
+            <path class="face" d="M-7 10V19Q0 25 7 19V10" />
+            <path class="face" d="M-16-12C-16-26-9-31 0-31 9-31 16-26 16-12 16 4 9 13 0 13-9 13-16 4-16-12Z" />
+            <path class="hair" d={[ANAS_HAIR, BENS_HAIR, CLEOS_HAIR][usize::from(person % 3)]} />
+            <path class="line" d={if has_glasses { GLASSES } else { "" }} />
+            <circle class="eye" cx="-7" cy="-7" r="1.9" /><circle class="eye" cx="7" cy="-7" r="1.9" />
+            <path class="line" d={mood.mouth()} />
+        </>
+    }
+}
+
+/// Somebody at a place of a picture, by number as for [`face`]. `scale` is a number as SVG writes it.
+pub fn person(who: u8, [x, y]: [i32; 2], scale: &'static str, mood: Mood) -> Html {
+    let class = classes!("person", ["ana", "ben", "cleo"][usize::from(who % 3)], mood.class());
+    html! { <g {class} transform={format!("translate({x} {y}) scale({scale})")}>{ face(who, mood) }</g> }
+}
+
+/// Where a speaker is, seen from the bubble.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Speaker {
+    Below,
+    Left,
+    Right,
+}
+
+/// What somebody says, in a bubble around a place. The second line may be empty.
+pub fn says(
+    [x, y]: [i32; 2],
+    [width, height]: [i32; 2],
+    speaker: Speaker,
+    mood: Mood,
+    size: i32,
+    [first, second]: [AttrValue; 2],
+) -> Html {
+    let (left, top) = (x - width / 2, y - height / 2);
+    let tail = match speaker {
+        Speaker::Below => format!("M{} {}l10 15l10-15", x - 10, top + height - 1),
+        Speaker::Left => format!("M{} {}l-15 9l15 9", left + 1, y - 9),
+        Speaker::Right => format!("M{} {}l15 9l-15 9", left + width - 1, y - 9),
+    };
+    let class = classes!("bubble", mood.class());
+    let (line, middle) = (if mood == Mood::Bad { "second" } else { "" }, y + size * 7 / 20);
+    let apart = if second.is_empty() { 0 } else { size * 5 / 8 };
+    html! {
+        <g {class}>
+            <rect x={left.to_string()} y={top.to_string()} width={width.to_string()} height={height.to_string()}
+                rx="7" />
+            <path d={tail} />
+            { text(line, [x, middle - apart], size, first) }
+            { text(line, [x, middle + apart], size, second) }
+        </g>
+    }
+}
+
+/// Ana, who stands for all users, in the upper left corner of a picture, with what she says. The second line may be
+/// empty.
+pub fn ana(is_tall: bool, mood: Mood, [first, second]: [AttrValue; 2]) -> Html {
+    const NAME: &str = "Ana";
+    let place = if is_tall { "translate(42 50) scale(0.8)" } else { "translate(96 182) scale(1.12)" };
+    let ([x, y, width], size) = if is_tall { ([86, 14, 130], 16) } else { ([14, 52, 164], 21) };
+    let height = match (is_tall, second.is_empty()) {
+        (true, _) => 46,
+        (false, true) => 52,
+        (false, false) => 70,
+    };
+    let (middle, line) =
+        (x + width / 2, if second.is_empty() { y + height / 2 + size / 3 } else { y + height * 2 / 5 });
+    let tail = match is_tall {
+        true => format!("M{x} {}l-12 8l12 6", y + height / 2 - 8),
+        false => format!("M{} {}l10 14l10-14", middle - 10, y + height),
+    };
+    let class = classes!("bubble", (mood == Mood::Bad).then_some("bad"));
+    html! {
+        <>
+            <g class={classes!("person", mood.class())} transform={place}>{ face(0, mood) }</g>
+            <g {class}>
+                <rect x={x.to_string()} y={y.to_string()} width={width.to_string()} height={height.to_string()} rx="7" />
+                <path d={tail} />
+                { text("", [middle, line], size, first) }
+                { text("second", [middle, y + height - 10], size - 3, second) }
+            </g>
+            { text("", [96, 256], 20, if is_tall { "" } else { NAME }) }
+        </>
+    }
+}
+
+const ANAS_HAIR: &str = "M-22 4C-27-22-17-39 0-39 17-39 27-22 22 4 21 11 15 12 14 5 15-4 14-11 9-16 1-13-8-14-12-18-15-12-15-4-14 5-15 12-21 11-22 4Z";
+const CLEOS_HAIR: &str =
+    "M-9-42a9 9 0 1 0 18 0a9 9 0 1 0-18 0M-19-8C-22-27-14-37 0-37 14-37 22-27 19-8 17-18 10-24 0-25-10-24-17-18-19-8Z";
+const BENS_HAIR: &str =
+    "M-19-10C-22-28-13-38 1-38 15-38 23-27 19-10 17-15 15-19 12-21 4-19-8-20-13-23-16-19-18-15-19-10Z";
+const GLASSES: &str = "M-13-7a5.5 5.5 0 1 0 11 0a5.5 5.5 0 1 0-11 0M2-7a5.5 5.5 0 1 0 11 0a5.5 5.5 0 1 0-11 0M-2-7H2";

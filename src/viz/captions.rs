@@ -1,0 +1,222 @@
+//! An event as one would say it under a picture: `Ana asked to write x=3: done`, `A tells B: save x=3`. The log keeps
+//! the notation of links, `c0 write x=3: done`, so that a step can be copied from it.
+
+use faultline_model::ids::{Endpoint, MessageId};
+use faultline_model::step::{Action, Links, Wait, ms};
+use faultline_model::tick::Tick;
+use faultline_model::trace::{Event, EventKind, Fate, Recording};
+
+use super::strings::called;
+
+/// What servers tell each other, by the first word of the message's label. `*` stands for the rest of the label, and
+/// `#` for its first word: protocols add what they count by.
+const PHRASES: &[(&str, &str)] = &[
+    // Without a leader
+    ("Store", "save *"),
+    ("Stored", "saved"),
+    ("Fetch", "what is *?"),
+    ("Fetched", "I have *"),
+    ("Repair", "you missed *"),
+    ("Keep", "keep *"),
+    ("Kept", "I keep it"),
+    ("HandOff", "you missed *"),
+    ("HandedOff", "now I have it"),
+    ("Digest", "this is what I have"),
+    ("Sync", "I have *"),
+    // With leaders
+    ("Forward", "somebody asks you to *"),
+    ("Append", "copy *"),
+    ("AppendEntries", "copy *"),
+    ("Appended", "copied"),
+    ("Update", "I now have *"),
+    ("Updated", "so do I"),
+    ("Ping", "are you there?"),
+    ("Pong", "yes"),
+    ("Canvass", "how many entries do you have?"),
+    ("Position", "*"),
+    ("Promote", "you lead from now on"),
+    ("NewLeader", "I lead from now on"),
+    ("StillLeader", "I still lead"),
+    ("Stale", "somebody else leads now"),
+    // Raft
+    ("Heartbeat", "I am here"),
+    ("Heard", "good"),
+    ("Refused", "no, that does not follow on what I have"),
+    ("PreVote", "would you vote for me?"),
+    ("PreVoted", "*"),
+    ("RequestVote", "vote for me"),
+    ("Vote", "*"),
+    // Consensus
+    ("Prepare", "may I decide about #?"),
+    ("Promise", "yes"),
+    ("Accept", "take *"),
+    ("Accepted", "taken"),
+    ("Nack", "no, somebody else was first"),
+    // Membership
+    ("Ack", "yes"),
+    ("Try", "does * answer you?"),
+    ("News", "*"),
+];
+
+/// The event, with the names that servers and clients have in the picture.
+pub fn plainly(recording: &dyn Recording, event: &Event) -> String {
+    match event.what {
+        EventKind::Sent(message) => return message_sentence(recording, message),
+        EventKind::Step(step) => return done(&recording.steps()[usize::from(step)].deed),
+        EventKind::Leads { replica, .. } => return format!("{} leads from now on", called(Endpoint::Replica(replica))),
+        _ => {}
+    }
+    let sentence = recording.sentence(event);
+    let operation = match event.what {
+        EventKind::Invoked(op) | EventKind::Returned(op) => recording.operations().get(op.0 as usize),
+        _ => None,
+    };
+    let Some(operation) = operation else { return named(&sentence) };
+    let (client, about) = (called(Endpoint::Client(operation.client)), operation.action.about(operation.key));
+    match sentence.split_once(": ") {
+        Some((_, answer)) => format!("{client} asked to {about}: {answer}"),
+        None => format!("{client} asks {} to {about}", called(Endpoint::Replica(operation.replica))),
+    }
+}
+
+/// What one server tells another, and why it does not hear it.
+fn message_sentence(recording: &dyn Recording, message: MessageId) -> String {
+    let journey = recording.journey(message);
+    let [from, to] = [journey.from, journey.to].map(called);
+    let but = match journey.fate {
+        Fate::Underway | Fate::Delivered => String::new(),
+        Fate::Cut => "but the cable is cut".to_owned(),
+        Fate::Lost | Fate::Dropped => "but it is lost".to_owned(),
+        Fate::Down => format!("but {to} is down"),
+    };
+    let content = phrase(&recording.label(message));
+    let joint = match (but.is_empty(), content.ends_with('?')) {
+        (true, _) => "",
+        (false, true) => " – ",
+        (false, false) => ", ",
+    };
+    format!("{from} tells {to}: {content}{joint}{but}")
+}
+
+/// A message's label as one would say it.
+fn phrase(label: &str) -> String {
+    let (word, rest) = label.split_once(' ').unwrap_or((label, ""));
+    let rest = named(rest);
+    match PHRASES.iter().find(|(known, _)| *known == word) {
+        Some((_, phrase)) => phrase.replace('*', &rest).replace('#', rest.split(' ').next().unwrap_or_default()),
+        None => {
+            let mut worded = named(label);
+            if let Some(first) = worded.get_mut(..1) {
+                first.make_ascii_lowercase();
+            }
+            worded
+        }
+    }
+}
+
+/// Whether messages whose label begins with this word have a phrase.
+#[cfg(test)]
+pub fn has_phrase(word: &str) -> bool {
+    PHRASES.iter().any(|(known, _)| *known == word)
+}
+
+/// What somebody did to the cluster.
+fn done(deed: &Action) -> String {
+    let server = |id: u8| called(Endpoint::Replica(id));
+    match deed {
+        Action::Crash(id) => format!("{} crashes", server(*id)),
+        Action::Restart(id) => format!("{} starts again", server(*id)),
+        Action::Stand(id) => format!("{} wants to lead", server(*id)),
+        Action::Slow(id, Tick::ZERO) => format!("{} is as quick as before", server(*id)),
+        Action::Slow(id, by) => format!("Each message to {} takes {} ms longer", server(*id), ms(*by)),
+        Action::Skew(id, 0) => format!("The clock of {} is right again", server(*id)),
+        Action::Skew(id, by) => {
+            let side = if *by < 0 { "behind" } else { "ahead" };
+            format!("The clock of {} is {} ms {side}", server(*id), ms(Tick(by.unsigned_abs())))
+        }
+        Action::Partition(links) => format!("The network is cut {}", between(links)),
+        Action::Heal(None) => "All cables are repaired".to_owned(),
+        Action::Heal(Some(links)) => format!("The network is repaired {}", between(links)),
+        Action::Hold(Wait::Links(links)) => format!("Messages wait {}", between(links)),
+        Action::Hold(Wait::Message(_)) => "A message is held back".to_owned(),
+        Action::Release(_) => "What was held back goes on".to_owned(),
+        Action::Drop(_) => "A message is lost".to_owned(),
+        Action::Duplicate(_) => "A message is doubled".to_owned(),
+        Action::Ask(ask) => format!("{} asks for something", called(Endpoint::Client(ask.client))),
+    }
+}
+
+/// Which ends links join: `between A, Ana and B, C, Ben`.
+fn between(links: &Links) -> String {
+    let group = |ends: &Vec<Endpoint>| ends.iter().copied().map(called).collect::<Vec<_>>().join(", ");
+    match links {
+        Links::Between(groups) => format!("between {}", groups.iter().map(group).collect::<Vec<_>>().join(" and ")),
+        Links::From(from, to) => format!("from {} to {}", group(from), group(to)),
+    }
+}
+
+/// A text in which `r0` and `c0` have their names. What follows an equals sign is somebody's value, and stays.
+pub fn named(text: &str) -> String {
+    let mut with_names = String::with_capacity(text.len());
+    for word in text.split_inclusive(|letter: char| !letter.is_ascii_alphanumeric()) {
+        let bare = word.trim_end_matches(|letter: char| !letter.is_ascii_alphanumeric());
+        match bare.parse::<Endpoint>() {
+            Ok(endpoint) if !with_names.ends_with('=') => with_names += &(called(endpoint) + &word[bare.len()..]),
+            _ => with_names += word,
+        }
+    }
+    with_names
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::viz::test_trace::{ByHand, small_run};
+
+    #[test]
+    fn a_message_is_told_with_what_becomes_of_it() {
+        let film = small_run().film();
+        let recording = film.recording();
+        let sentences: Vec<String> =
+            (1..recording.journeys().len()).map(|at| message_sentence(recording, MessageId(at as u32))).collect();
+        expect_test::expect![[r#"
+            A tells B: what is x?
+            A tells C: what is x? – but the cable is cut
+            B tells A: I have x=7
+            B tells C: gossip, but C is down
+            C tells B: gossip
+            A tells Ana: 7"#]]
+        .assert_eq(&sentences.join("\n"));
+    }
+
+    #[test]
+    fn messages_and_deeds_are_said_in_plain_words() {
+        let check = |label: &str, expect: &str| assert_eq!(phrase(label), expect);
+        check("HandOff balance=20", "you missed balance=20");
+        check("Keep x=2 for r1", "keep x=2 for B");
+        check("NewLeader", "I lead from now on");
+        check("Forward write x=1", "somebody asks you to write x=1");
+        check("Prepare balance 1.r0", "may I decide about balance?");
+        check("Vote yes", "yes");
+        let deeds = ByHand::new(3, 2, "1 partition r0 c0 | r1 r2 c1;2 slow r1 30;3 crash r2;4 heal").film();
+        let sentences: Vec<String> =
+            deeds.recording().events().iter().map(|event| plainly(deeds.recording(), event)).collect();
+        let expected = [
+            "The network is cut between A, Ana and B, C, Ben",
+            "Each message to B takes 30 ms longer",
+            "C crashes",
+            "All cables are repaired",
+        ];
+        assert_eq!(sentences, expected);
+    }
+
+    #[test]
+    fn servers_and_clients_have_their_names_and_values_stay() {
+        let check = |text: &str, expect: &str| assert_eq!(named(text), expect);
+        check("r0 → r1 write x=c0 arrives", "A → B write x=c0 arrives");
+        check("c1 → r2 read x (lost: r2 is down)", "Ben → C read x (lost: C is down)");
+        check("partition r0 r1 | r2", "partition A B | C");
+        check("r1 leads, term 2", "B leads, term 2");
+        check("", "");
+    }
+}

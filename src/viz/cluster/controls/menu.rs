@@ -1,0 +1,65 @@
+//! The menu beside what was chosen in a picture.
+
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+use super::Desk;
+use crate::platform::browser;
+
+const CLOSE: &str = "Close";
+
+#[derive(Properties, PartialEq)]
+pub struct MenuProps {
+    pub desk: Desk,
+    /// Where it opens, in percent of the picture's width and height; below the picture if nowhere.
+    pub place: Option<(i32, i32)>,
+    /// What can be done.
+    pub children: Html,
+}
+
+/// The menu; Escape closes it.
+#[component]
+pub fn Menu(props: &MenuProps) -> Html {
+    let own = use_node_ref();
+    {
+        let own = own.clone();
+        use_effect_with(props.place, move |place| {
+            if let (Some(menu), Some((x, y))) = (own.cast::<HtmlElement>(), place) {
+                // Fails for styles that cannot be changed, and these can.
+                let _ = menu.style().set_property("--x", &format!("{x}%"));
+                let _ = menu.style().set_property("--y", &format!("{y}%"));
+            }
+        });
+    }
+    {
+        // Whoever opened it by keyboard goes on in it.
+        use_effect_with(props.place.is_some(), |_| browser::focus(".menu :is(select, button)"));
+    }
+    let close = {
+        let desk = props.desk.clone();
+        Callback::from(move |()| {
+            desk.unpick();
+            browser::focus(".cluster");
+        })
+    };
+    let onkeydown = {
+        let close = close.clone();
+        Callback::from(move |event: KeyboardEvent| {
+            if event.key() == "Escape" {
+                event.stop_propagation();
+                close.emit(());
+            }
+        })
+    };
+    let side = match props.place {
+        None => "below",
+        Some((_, y)) if y > 55 => "above-it",
+        _ => "",
+    };
+    html! {
+        <div ref={own} class={classes!("menu", "deeds-of-lab", side)} {onkeydown}>
+            { props.children.clone() }
+            <button type="button" class="close" onclick={close.reform(|_| ())} aria-label={CLOSE}>{ "×" }</button>
+        </div>
+    }
+}

@@ -1,0 +1,430 @@
+//! Where the parts of a cluster stand: pure geometry, no Yew. `cluster_flight` says where messages are between them.
+//!
+//! Replicas stand on an ellipse, from the top clockwise. A few clients are people to the left and to the right of them.
+//! Where there are more, or the page is low, a client stands outside, beside the replica that it uses by default; where
+//! there is no room for that, in a row above or below. Both rings fill the picture, whatever the
+//! number of replicas. Where replicas stand at several sites, each site is a column, its clients above its replicas;
+//! the middle one of three stands lower, so that the way between the outer ones is free. Lengths are whole units of
+//! the drawing.
+
+use faultline_model::ids::Endpoint;
+use faultline_model::network::Sites;
+
+use crate::ui::viewport::Room;
+
+/// How large a picture is.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Size {
+    pub width: i32,
+    pub height: i32,
+}
+
+impl Size {
+    /// For a wide page.
+    pub const WIDE: Size = Size { width: 680, height: 400 };
+    /// For a phone, and for two pictures side by side.
+    pub const SMALL: Size = Size { width: 360, height: 370 };
+    /// For a page that is not a phone's but low, such as one inside another page.
+    pub const LOW: Size = Size { width: 640, height: 268 };
+    /// One of several pictures side by side.
+    pub const BESIDE: Size = Size { width: 360, height: 330 };
+    /// One of several below each other on a phone, of up to three replicas.
+    pub const STACKED: Size = Size { width: 390, height: 196 };
+    /// One of several side by side on a low page.
+    pub const LOW_BESIDE: Size = Size { width: 300, height: 240 };
+
+    fn is_narrow(self) -> bool {
+        self.width < 480
+    }
+
+    fn is_low(self) -> bool {
+        self.height < 320
+    }
+}
+
+impl Room {
+    /// The size of a picture that has the page's width.
+    pub fn picture(self) -> Size {
+        match self {
+            Room { is_low: true, .. } => Size::LOW,
+            Room { is_narrow: true, .. } => Size::SMALL,
+            _ => Size::WIDE,
+        }
+    }
+
+    /// The size of one of several pictures: side by side, or on a phone below each other, so that all are in sight.
+    pub fn picture_beside(self, n_replicas: u8) -> Size {
+        match self {
+            Room { is_low: true, .. } => Size::LOW_BESIDE,
+            Room { is_narrow: true, .. } if n_replicas <= 3 => Size::STACKED,
+            _ => Size::BESIDE,
+        }
+    }
+}
+
+/// Where an endpoint stands.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Place {
+    pub endpoint: Endpoint,
+    /// The middle.
+    pub x: i32,
+    pub y: i32,
+    pub half_width: i32,
+    pub half_height: i32,
+    /// How far to the right of the middle its links begin, if they do not lead to the card as a whole.
+    pub port: i32,
+}
+
+impl Place {
+    /// Where its links lead to.
+    pub fn joint(self) -> Place {
+        match self.port {
+            0 => self,
+            port => Place { x: self.x + port, half_width: 0, half_height: 0, ..self },
+        }
+    }
+
+    /// Whether there is room for a person with a speech bubble above.
+    pub fn is_person(&self) -> bool {
+        self.port != 0
+    }
+}
+
+/// Where all endpoints stand.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Layout {
+    pub size: Size,
+    pub places: Vec<Place>,
+    pub n_replicas: u8,
+    /// The sites, from left to right.
+    pub frames: Vec<Frame>,
+}
+
+/// The frame of a site.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Frame {
+    pub x: i32,
+    pub y: i32,
+    pub width: i32,
+    pub height: i32,
+}
+/// Around everything.
+const MARGIN: i32 = 6;
+/// Between a client and its replica.
+const GAP: i32 = 22;
+/// The same on a low picture, where clients stand to the left and to the right.
+const LOW_GAP: i32 = 48;
+/// Half of a client's card.
+const CLIENT: (i32, i32) = (60, 20);
+/// The same on a low picture, and beside many replicas.
+const SMALL_CLIENT: (i32, i32) = (50, 18);
+/// With more replicas there is no room for clients beside them.
+const RING_MAX: u8 = 9;
+/// Half of the room of a person with a speech bubble.
+const PERSON: (i32, i32) = (62, 74);
+/// How far below the top, or above the bottom, they stand.
+const PERSON_Y: i32 = 86;
+/// The room for people on either side, and for what is said above a replica's card.
+const PEOPLE_ROOM: (i32, i32) = (162, 20);
+/// More people than this do not fit beside the replicas, nor do more replicas between them.
+const PEOPLE_MAX: u8 = 4;
+const BETWEEN_MAX: u8 = 5;
+/// The room for a site's name.
+const FRAME_HEAD: i32 = 22;
+/// A full turn, in tenths of a degree.
+pub const TURN: i32 = 3_600;
+
+impl Layout {
+    /// The places of a cluster.
+    pub fn new(n_replicas: u8, n_clients: u8, size: Size) -> Layout {
+        let ring: Vec<i32> = (0..n_replicas).map(|replica| angle(replica, n_replicas)).collect();
+        let is_wide = !size.is_narrow() && !size.is_low();
+        if is_wide && n_replicas <= BETWEEN_MAX && n_clients <= PEOPLE_MAX {
+            return Layout::with_people(&ring, n_clients, size);
+        }
+        let half = replica_half(n_replicas, size);
+        let clients: Vec<i32> = (0..n_clients).map(|client| client_angle(client, n_replicas, n_clients)).collect();
+        let has_rows = size.is_narrow() || n_replicas > RING_MAX;
+        let client = if size.is_low() || n_replicas > 5 { SMALL_CLIENT } else { CLIENT };
+        let (client_x, client_y) = client;
+        let gap = if n_replicas > RING_MAX || size.is_low() { GAP / 3 } else { GAP };
+        let inset_y = MARGIN + 2 * client_y + gap + half.1;
+        let gap_x = if size.is_low() { LOW_GAP } else { gap };
+        let inset_x = if has_rows { MARGIN + half.0 } else { MARGIN + 2 * client_x + gap_x + half.0 };
+        let outside: &[i32] = if has_rows { &[] } else { &clients };
+        let all: Vec<i32> = ring.iter().chain(outside).copied().collect();
+        let mut places: Vec<Place> = spread(&ring, (&all, n_replicas), size, (inset_x, inset_y))
+            .into_iter()
+            .zip(0..)
+            .map(|((x, y), replica)| place(Endpoint::Replica(replica), (x, y), half))
+            .collect();
+        if let [alone] = places.as_mut_slice() {
+            (alone.x, alone.y) = (size.width / 2, size.height / 2);
+        }
+        if has_rows {
+            places.extend(rows(&clients, size));
+        } else {
+            let outer = spread(&clients, (&all, n_replicas), size, (MARGIN + client_x, MARGIN + client_y));
+            let place = |((x, y), nth)| place(Endpoint::Client(nth), (x, y), client);
+            places.extend(outer.into_iter().zip(0..).map(place));
+        }
+        Layout { size, places, n_replicas, frames: Vec::new() }
+    }
+
+    /// People on both sides, who stay where they are when others come.
+    fn with_people(ring: &[i32], n_clients: u8, size: Size) -> Layout {
+        let n_replicas = ring.len() as u8;
+        let half = if n_replicas <= 3 { (66, 40) } else { (56, 34) };
+        let inset = (PEOPLE_ROOM.0 + half.0, PEOPLE_ROOM.1 + half.1);
+        let replicas = spread(ring, (ring, n_replicas), size, inset);
+        let replicas = replicas.into_iter().zip(0..).map(|((x, y), replica)| match n_replicas {
+            1 => place(Endpoint::Replica(replica), (size.width / 2, size.height / 2), half),
+            _ => place(Endpoint::Replica(replica), (x, y), half),
+        });
+        let clients = (0..n_clients).map(|client| {
+            // Each near the replica that it uses by default: Ana above on the left, Ben below on the right.
+            let (is_right, is_below) = (client % 2 == 1, client == 1 || client == 2);
+            let x = MARGIN + PERSON.0;
+            let port = PERSON.0 - 6;
+            let (x, port) = if is_right { (size.width - x, -port) } else { (x, port) };
+            let y = if is_below { size.height - PERSON_Y } else { PERSON_Y };
+            Place { port, ..place(Endpoint::Client(client), (x, y), PERSON) }
+        });
+        Layout { size, places: replicas.chain(clients).collect(), n_replicas, frames: Vec::new() }
+    }
+
+    /// The places of a cluster at several sites.
+    pub fn at_sites(sites: Sites, n_clients: u8, size: Size) -> Layout {
+        let n = i32::from(sites.n);
+        let gap = size.width / 24;
+        let width = (size.width - 2 * MARGIN - (n - 1) * gap) / n;
+        let frame = |at| Frame { x: MARGIN + at * (width + gap), y: MARGIN, width, height: size.height - 2 * MARGIN };
+        let frames: Vec<Frame> = (0..n).map(frame).collect();
+        let n_replicas = sites.n * sites.size;
+        let replicas = (0..n_replicas).map(|replica| {
+            let site = sites.of_replica(replica);
+            replica_at(replica, sites, frames[usize::from(site)], size)
+        });
+        let clients = (0..n_clients).map(|client| {
+            let Frame { x, y, width, .. } = frames[usize::from(sites.of_client(client))];
+            let n_sharing = i32::from((n_clients - client % sites.n).div_ceil(sites.n));
+            let half = CLIENT.0.min((width - 8) / (2 * n_sharing) - 2);
+            let at = x + width * (2 * i32::from(client / sites.n) + 1) / (2 * n_sharing);
+            place(Endpoint::Client(client), (at, y + FRAME_HEAD + CLIENT.1), (half, CLIENT.1))
+        });
+        let places = replicas.chain(clients).collect();
+        Layout { size, places, n_replicas, frames }
+    }
+
+    /// Whether a client stands beside that replica.
+    pub fn is_beside(&self, client: u8, replica: u8) -> bool {
+        let (n_sites, n_replicas) = (self.frames.len() as u8, self.n_replicas.max(1));
+        match n_sites {
+            0 => client % n_replicas == replica,
+            _ => client % n_sites * (n_replicas / n_sites) == replica,
+        }
+    }
+
+    /// Where an endpoint stands; one that is not there stands where the first does.
+    pub fn place(&self, endpoint: Endpoint) -> Place {
+        let at = match endpoint {
+            Endpoint::Replica(replica) => usize::from(replica),
+            Endpoint::Client(client) => usize::from(self.n_replicas) + usize::from(client),
+        };
+        let nowhere = place(endpoint, (0, 0), (0, 0));
+        self.places.get(at).or(self.places.first()).copied().unwrap_or(nowhere)
+    }
+}
+
+/// The place of a replica in the frame of its site: the first one above the others.
+fn replica_at(replica: u8, sites: Sites, frame: Frame, size: Size) -> Place {
+    let (nth, n_below) = (i32::from(replica % sites.size), i32::from(sites.size) - 1);
+    let is_lower = sites.n == 3 && sites.of_replica(replica) == 1;
+    let is_first = nth == 0;
+    // How far down, in percent of the room below the clients.
+    let share = match (is_first, n_below, is_lower) {
+        (true, 0, true) => 85,
+        (true, 0, false) => 35,
+        (true, _, true) => 56,
+        (true, _, false) => 14,
+        (false, _, true) => 100,
+        (false, ..) => 92,
+    };
+    let n_in_row = if is_first { 1 } else { n_below };
+    let half_height = match (is_first, size.is_low()) {
+        (true, false) => 38,
+        (true, true) => 28,
+        (false, false) => 31,
+        (false, true) => 21,
+    };
+    // There has to be a way from one site to the next.
+    let half_width = ((frame.width - 12) / (2 * n_in_row) - 2).min((frame.width / 4).max(38));
+    let half = (half_width, half_height);
+    let top = frame.y + FRAME_HEAD + 2 * CLIENT.1 + 10 + half.1;
+    let bottom = frame.y + frame.height - 10 - half.1;
+    let x = match is_first {
+        true => frame.x + frame.width / 2,
+        false => frame.x + frame.width * (2 * nth - 1) / (2 * n_below),
+    };
+    place(Endpoint::Replica(replica), (x, top + (bottom - top) * share / 100), half)
+}
+
+fn place(endpoint: Endpoint, (x, y): (i32, i32), (half_width, half_height): (i32, i32)) -> Place {
+    Place { endpoint, x, y, half_width, half_height, port: 0 }
+}
+
+/// Half of a replica's card: the more there are, the smaller.
+fn replica_half(n_replicas: u8, size: Size) -> (i32, i32) {
+    if size.is_low() {
+        return match n_replicas {
+            0..=6 => (44, 21),
+            7..=9 => (33, 19),
+            _ => (14, 9),
+        };
+    }
+    match (n_replicas, size.is_narrow()) {
+        (0..=5, false) => (54, 31),
+        (0..=3, true) => (56, 33),
+        (4..=5, true) => (44, 31),
+        (6..=9, false) => (40, 29),
+        (6..=9, true) => (35, 24),
+        (_, false) => (19, 13),
+        (_, true) => (13, 12),
+    }
+}
+
+/// Where a replica stands on the ring: from the top clockwise; two stand side by side.
+fn angle(replica: u8, n_replicas: u8) -> i32 {
+    let start = if n_replicas == 2 { TURN / 2 } else { -TURN / 4 };
+    start + i32::from(replica) * TURN / i32::from(n_replicas.max(1))
+}
+
+/// Clients of the same replica share its part of the ring.
+fn client_angle(client: u8, n_replicas: u8, n_clients: u8) -> i32 {
+    let n_replicas = n_replicas.max(1);
+    let own = client % n_replicas;
+    let n_sharing = i32::from((n_clients - own).div_ceil(n_replicas));
+    let nth = i32::from(client / n_replicas);
+    let part = TURN / i32::from(n_replicas);
+    angle(own, n_replicas) + (2 * nth + 1 - n_sharing) * part / (2 * n_sharing)
+}
+
+/// Places on a ring that fills the picture up to the inset, for angles among `all` that are drawn.
+fn spread(angles: &[i32], (all, n_replicas): (&[i32], u8), size: Size, inset: (i32, i32)) -> Vec<(i32, i32)> {
+    let fit = |unit: fn(i32) -> i32, inset: i32, length: i32| {
+        // One or two replicas make no ring: theirs is whole, so that there is a middle.
+        let whole = if n_replicas < 3 { &[-1_000, 1_000] } else { &[] as &[i32] };
+        let ends = || all.iter().map(|angle| unit(*angle)).chain(whole.iter().copied());
+        let (low, high) = (ends().min().unwrap_or_default(), ends().max().unwrap_or_default());
+        let (range, room) = ((high - low).max(1), (length - 2 * inset).max(0));
+        angles.iter().map(|angle| inset + (unit(*angle) - low) * room / range).collect::<Vec<i32>>()
+    };
+    let cosine = |angle| sine(angle + TURN / 4);
+    fit(cosine, inset.0, size.width).into_iter().zip(fit(sine, inset.1, size.height)).collect()
+}
+
+/// Clients in a row above the upper replicas and one below the lower ones, each row from left to right.
+fn rows(angles: &[i32], size: Size) -> Vec<Place> {
+    let is_upper = |angle: i32| sine(angle) <= 0;
+    let place_of = |(client, angle): (usize, &i32)| {
+        let row: Vec<(i32, usize)> = (0..angles.len())
+            .filter(|other| is_upper(angles[*other]) == is_upper(*angle))
+            .map(|other| (sine(angles[other] + TURN / 4), other))
+            .collect();
+        let own = (sine(angle + TURN / 4), client);
+        let nth = row.iter().filter(|other| **other < own).count() as i32;
+        let n = row.len() as i32;
+        let half = CLIENT.0.min((size.width - 2 * MARGIN) / (2 * n) - 2);
+        let x = MARGIN + (size.width - 2 * MARGIN) * (2 * nth + 1) / (2 * n);
+        let y = if is_upper(*angle) { MARGIN + CLIENT.1 } else { size.height - MARGIN - CLIENT.1 };
+        place(Endpoint::Client(client as u8), (x, y), (half, CLIENT.1))
+    };
+    angles.iter().enumerate().map(place_of).collect()
+}
+
+/// The sine of tenths of a degree, in thousandths, to two of them: Bhaskara's approximation (7th century). A picture
+/// needs no more, and it is the same everywhere.
+pub fn sine(angle: i32) -> i32 {
+    let angle = angle.rem_euclid(TURN);
+    let (half, sign) = if angle < TURN / 2 { (angle, 1) } else { (angle - TURN / 2, -1) };
+    let product = i64::from(half) * i64::from(TURN / 2 - half);
+    // 4 a (180° − a) / (40500 − a (180° − a)) in degrees; here in tenths, so the constant is a hundredfold.
+    sign * i32::try_from(4_000 * product / (4_050_000 - product)).unwrap_or_default()
+}
+
+/// What the tests of all geometry go through.
+#[cfg(test)]
+pub mod testing {
+    use faultline_model::ids::{CLIENTS_MAX, REPLICAS_MAX};
+    use faultline_model::tick::Tick;
+
+    use super::*;
+
+    /// The most replicas of one of several systems.
+    const BESIDE_MAX: u8 = 5;
+
+    /// Pictures of every size, with every number of replicas, clients and sites that fit.
+    pub fn every_layout() -> impl Iterator<Item = Layout> {
+        let counts = (1..=REPLICAS_MAX).flat_map(|replicas| (0..=CLIENTS_MAX).map(move |clients| (replicas, clients)));
+        let beside = counts.clone().filter(|(replicas, _)| *replicas <= BESIDE_MAX);
+        let stacked = counts.clone().filter(|(replicas, _)| *replicas <= 3);
+        let rings = |sizes: &'static [Size]| {
+            move |(replicas, clients)| sizes.iter().map(move |size| Layout::new(replicas, clients, *size))
+        };
+        let rings = counts
+            .flat_map(rings(&[Size::WIDE, Size::SMALL, Size::LOW]))
+            .chain(beside.flat_map(rings(&[Size::BESIDE, Size::LOW_BESIDE])))
+            .chain(stacked.flat_map(rings(&[Size::STACKED])));
+        let sites = (2..=3).flat_map(|n| (1..=3).map(move |size| Sites { n, size, between: Tick::ZERO }));
+        let sites = sites.flat_map(|sites| (0..=CLIENTS_MAX).map(move |clients| (sites, clients)));
+        rings.chain(sites.flat_map(|(sites, clients)| {
+            [Size::WIDE, Size::SMALL, Size::LOW].map(|size| Layout::at_sites(sites, clients, size))
+        }))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::testing::every_layout;
+    use super::*;
+
+    #[test]
+    fn every_card_is_within_the_picture_and_on_no_other() {
+        for layout in every_layout() {
+            let Size { width, height } = layout.size;
+            for (i, place) in layout.places.iter().enumerate() {
+                let Place { x, y, half_width, half_height, .. } = *place;
+                let is_within =
+                    x >= half_width && x + half_width <= width && y >= half_height && y + half_height <= height;
+                assert!(is_within, "{place:?} in {layout:?}");
+                for other in &layout.places[..i] {
+                    let is_apart = (x - other.x).abs() >= half_width + other.half_width
+                        || (y - other.y).abs() >= half_height + other.half_height;
+                    assert!(is_apart, "{place:?} on {other:?} of {:?}", layout.size);
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn one_or_two_replicas_stand_in_the_middle() {
+        for size in [Size::WIDE, Size::SMALL, Size::LOW, Size::BESIDE, Size::LOW_BESIDE] {
+            let middle = |replicas| Layout::new(replicas, 2, size).place(Endpoint::Replica(0)).y - size.height / 2;
+            assert_eq!((middle(1), middle(2)), (0, 0), "{size:?}");
+        }
+    }
+
+    #[test]
+    fn an_endpoint_that_is_not_there_is_no_panic() {
+        let layout = Layout::new(1, 0, Size::SMALL);
+        assert_eq!(layout.place(Endpoint::Client(5)).endpoint, Endpoint::Replica(0));
+    }
+
+    #[test]
+    fn the_sine_is_good_enough_for_a_picture() {
+        for angle in -7_200..7_200 {
+            let exact = (f64::from(angle) / 10.0).to_radians().sin() * 1_000.0;
+            assert!((f64::from(sine(angle)) - exact).abs() < 2.7, "{angle}");
+        }
+    }
+}

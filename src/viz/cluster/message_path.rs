@@ -1,0 +1,194 @@
+//! Where a message is at a time in the picture of a cluster: on its way from card to card, waiting at a door, or lost.
+//! Pure geometry, in tenths of a unit of the drawing.
+
+use faultline_model::ids::{Endpoint, MessageId};
+use faultline_model::tick::Tick;
+
+use super::layout::{Layout, Place};
+use crate::viz::playback::trace_index::{Film, lost_from};
+
+/// How a message looks at a time.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Phase {
+    Moving,
+    /// It waits at the door of its receiver.
+    Held,
+    Lost,
+}
+
+/// A message at a time.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Glyph {
+    pub message: MessageId,
+    /// In tenths.
+    pub x: i32,
+    /// In tenths.
+    pub y: i32,
+    pub phase: Phase,
+}
+
+/// The way of a message through the picture, from door to door.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Flight {
+    pub message: MessageId,
+    lane: [(i32, i32); 2],
+    sent: Tick,
+    due: Tick,
+    lost: Option<Tick>,
+}
+
+/// A whole way: fine enough for pixels, and far from overflowing.
+const WAY: i32 = 4_096;
+/// A message keeps to the right of its link, so that two that meet can be told apart.
+const LANE: i32 = 7;
+/// Between the border of a card and a message at its door.
+const DOOR: i32 = 11;
+
+impl Layout {
+    /// The way of a message through the picture.
+    pub fn flight(&self, film: &Film, message: MessageId) -> Flight {
+        let journey = film.recording().journey(message);
+        Flight {
+            message,
+            lane: self.lane(journey.from, journey.to),
+            sent: journey.sent,
+            due: journey.due,
+            lost: lost_from(journey),
+        }
+    }
+
+    /// Where the message of a slot is. `is_still` puts all that move in the middle of their way.
+    pub fn glyph(&self, film: &Film, slot: usize, at: Tick, is_still: bool) -> Option<Glyph> {
+        film.seen(slot, at).map(|message| self.flight(film, message).glyph(at, is_still))
+    }
+
+    /// The place after so many 4096ths of the way, in tenths.
+    pub fn on_the_way(&self, from: Endpoint, to: Endpoint, share: i32) -> (i32, i32) {
+        along(self.lane(from, to), share)
+    }
+
+    /// From door to door on the right-hand lane, in tenths.
+    fn lane(&self, from: Endpoint, to: Endpoint) -> [(i32, i32); 2] {
+        let (from, to) = (self.place(from).joint(), self.place(to).joint());
+        let (dx, dy) = (to.x - from.x, to.y - from.y);
+        let length = (dx * dx + dy * dy).isqrt().max(1);
+        let (side_x, side_y) = (-dy * LANE * 10 / length, dx * LANE * 10 / length);
+        let door = |place: Place, (dx, dy): (i32, i32)| {
+            let (x, y) = border(place, (dx, dy), length);
+            (x + side_x, y + side_y)
+        };
+        let (start, end) = (door(from, (dx, dy)), door(to, (-dx, -dy)));
+        // Cards that nearly touch leave no way: then everything happens in the middle of it.
+        let is_turned = (end.0 - start.0) * dx + (end.1 - start.1) * dy < 0;
+        let middle = (start.0.midpoint(end.0), start.1.midpoint(end.1));
+        if is_turned { [middle, middle] } else { [start, end] }
+    }
+}
+
+impl Flight {
+    /// The line from where it was sent to a place on its way, on the link itself, in tenths.
+    pub fn behind(&self, (x, y): (i32, i32)) -> [(i32, i32); 2] {
+        let [(x0, y0), (x1, y1)] = self.lane;
+        let (dx, dy) = (x1 - x0, y1 - y0);
+        let length = (dx * dx + dy * dy).isqrt().max(1);
+        let (aside_x, aside_y) = (dy * LANE * 10 / length, -dx * LANE * 10 / length);
+        [(x0 + aside_x, y0 + aside_y), (x + aside_x, y + aside_y)]
+    }
+
+    /// Where the message is while it is seen. `is_still` puts it in the middle of its way if it moves.
+    pub fn glyph(&self, at: Tick, is_still: bool) -> Glyph {
+        let lost = self.lost.filter(|lost| *lost <= at);
+        let (phase, until) = match lost {
+            Some(lost) => (Phase::Lost, lost),
+            None if at >= self.due => (Phase::Held, self.due),
+            None => (Phase::Moving, at),
+        };
+        let (done, whole) = (until.0.min(self.due.0) - self.sent.0, (self.due.0 - self.sent.0).max(1));
+        let share = match (phase, is_still) {
+            (Phase::Held, _) => WAY,
+            (Phase::Moving, true) => WAY / 2,
+            _ => i32::try_from(done * WAY as u64 / whole).unwrap_or(WAY),
+        };
+        let (x, y) = along(self.lane, share);
+        Glyph { message: self.message, x, y, phase }
+    }
+}
+
+/// The place after so many 4096ths of a line.
+fn along([(x0, y0), (x1, y1)]: [(i32, i32); 2], share: i32) -> (i32, i32) {
+    (x0 + (x1 - x0) * share / WAY, y0 + (y1 - y0) * share / WAY)
+}
+
+/// Where a line from the middle in that direction leaves the card, in tenths.
+fn border(place: Place, (dx, dy): (i32, i32), length: i32) -> (i32, i32) {
+    let (half_width, half_height) = (place.half_width + DOOR, place.half_height + DOOR);
+    // The nearer of the two sides that the line crosses, as a length along the line in tenths.
+    let along = |half: i32, d: i32| if d == 0 { i32::MAX } else { half * 10 * length / d.abs() };
+    let reach = along(half_width, dx).min(along(half_height, dy));
+    (place.x * 10 + dx * reach / length, place.y * 10 + dy * reach / length)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::viz::cluster::layout::Size;
+    use crate::viz::cluster::layout::testing::every_layout;
+    use crate::viz::test_trace::{ms, small_run};
+
+    #[test]
+    fn a_message_stays_within_the_picture_and_off_the_cards_of_its_ends() {
+        for layout in every_layout() {
+            for (from, to) in layout.places.iter().flat_map(|from| layout.places.iter().map(move |to| (from, to))) {
+                if from == to {
+                    continue;
+                }
+                for share in [0, WAY / 3, WAY] {
+                    let (x, y) = layout.on_the_way(from.endpoint, to.endpoint, share);
+                    let is_within =
+                        (0..=layout.size.width * 10).contains(&x) && (0..=layout.size.height * 10).contains(&y);
+                    assert!(is_within, "{x} {y} from {from:?} to {to:?}");
+                }
+            }
+        }
+        let layout = Layout::new(3, 3, Size::WIDE);
+        let (from, to) = (Endpoint::Replica(0), Endpoint::Replica(1));
+        let [(x0, y0), (x1, y1)] = [0, WAY].map(|share| layout.on_the_way(from, to, share));
+        for (place, (x, y)) in [(layout.place(from), (x0, y0)), (layout.place(to), (x1, y1))] {
+            let is_off =
+                (x - place.x * 10).abs() > place.half_width * 10 || (y - place.y * 10).abs() > place.half_height * 10;
+            assert!(is_off, "{x} {y} at {place:?}");
+        }
+    }
+
+    #[test]
+    fn messages_that_meet_pass_each_other_on_two_lanes() {
+        let layout = Layout::new(3, 1, Size::WIDE);
+        let (a, b) = (Endpoint::Replica(1), Endpoint::Replica(2));
+        let (there, back) = (layout.on_the_way(a, b, WAY / 2), layout.on_the_way(b, a, WAY / 2));
+        assert!((there.0 - back.0).abs() + (there.1 - back.1).abs() >= 2 * LANE * 10 - 10, "{there:?} {back:?}");
+    }
+
+    #[test]
+    fn a_message_moves_evenly_waits_at_the_door_and_lies_where_it_was_lost() {
+        let film = small_run().film();
+        let layout = Layout::new(3, 2, Size::WIDE);
+        let at = |message: u32, at: Tick| layout.flight(&film, MessageId(message)).glyph(at, false);
+        let (r0, r1) = (Endpoint::Replica(0), Endpoint::Replica(1));
+        let place = |glyph: Glyph| (glyph.x, glyph.y);
+        assert_eq!(place(at(1, Tick(2_500))), layout.on_the_way(r0, r1, WAY / 2));
+        assert_eq!(at(1, Tick(2_500)).phase, Phase::Moving);
+        let waiting = at(3, ms(8));
+        assert_eq!((waiting.phase, place(waiting)), (Phase::Held, layout.on_the_way(r1, r0, WAY)));
+        let lost = at(2, ms(5));
+        assert_eq!((lost.phase, place(lost)), (Phase::Lost, layout.on_the_way(r0, Endpoint::Replica(2), WAY / 2)));
+        assert_eq!(at(4, ms(8)).phase, Phase::Lost, "its receiver is down");
+    }
+
+    #[test]
+    fn where_nothing_may_glide_a_message_stands_in_the_middle_of_its_way() {
+        let film = small_run().film();
+        let flight = Layout::new(3, 2, Size::WIDE).flight(&film, MessageId(1));
+        let places: Vec<Glyph> = [1_000, 2_000, 3_999].map(|us| flight.glyph(Tick(us), true)).to_vec();
+        assert!(places.iter().all(|glyph| *glyph == places[0]), "{places:?}");
+    }
+}

@@ -1,0 +1,293 @@
+//! The picture of a cluster: replicas and clients, their links, and the messages on their way.
+//!
+//! Who is up and what is cut is drawn with each rendering; messages move between renderings, a fixed set of marks whose
+//! places are set with every frame ([`Film`] gives each message its slot). For a screen reader the picture is one image
+//! with a sentence; all that can be clicked in it can be chosen in [`desk`](super::desk).
+
+pub mod controls;
+pub mod edges;
+pub mod layout;
+pub mod message_path;
+mod messages;
+pub(super) mod nodes;
+pub mod state;
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use faultline_model::ids::{Endpoint, OpId};
+use faultline_model::network::Sites;
+use faultline_model::tick::Tick;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::captions::named;
+use super::cluster::controls::{Desk, Selected};
+use super::cluster::edges::links;
+use super::cluster::layout::{Frame, Layout, Size};
+pub use super::cluster::messages::still_marks;
+use super::cluster::messages::{message_at, moving_marks};
+use super::cluster::nodes::card;
+pub use super::cluster::nodes::{briefly, fitting, outdated, speech};
+use super::cluster::state::ClusterState;
+pub use super::message_style::{Kind, Shape, legend};
+use super::playback::Playhead;
+use super::playback::trace_index::Film;
+use super::strings;
+use crate::platform::browser::IS_LIVE;
+use crate::ui::widgets::by_key;
+
+/// A cluster to draw.
+pub struct Cluster<'a> {
+    pub film: &'a Rc<Film>,
+    /// The kinds of the protocol's messages; others are drawn as stars.
+    pub kinds: &'static [Kind],
+    /// What each replica holds, in lines of a few characters.
+    pub holdings: &'a [Vec<String>],
+    pub size: Size,
+    /// The operations that broke a promise, each with when that could first be seen.
+    pub wrong: &'a [(OpId, Tick)],
+    /// Where the replicas stand, if not all in one place.
+    pub sites: Option<Sites>,
+    /// Names the picture; each of a page's has a name of its own.
+    pub label: &'static str,
+}
+
+/// The cluster at the playhead, where things can be chosen by click.
+pub fn cluster(cluster: &Cluster, playhead: &Playhead, desk: &Desk) -> Html {
+    let layout = layout_of(cluster);
+    // Prerendered, the marks stand in the picture. In the browser they move above it, so that it is not painted anew.
+    let marks = match IS_LIVE {
+        true => Html::default(),
+        false => still_marks(cluster.film, cluster.kinds, &layout, playhead.at),
+    };
+    let picture = drawing(cluster, &layout, playhead.at, desk, marks);
+    animated(cluster, &layout, playhead, desk, picture)
+}
+
+/// A picture with the messages that move above it. What a click hits is chosen, and a line draws a cut.
+pub fn animated(cluster: &Cluster, layout: &Layout, playhead: &Playhead, desk: &Desk, picture: Html) -> Html {
+    let stroke = playhead.keep(format!("stroke {}", cluster.label), Stroke::default);
+    let onclick = {
+        let (desk, stroke, layout) = (desk.clone(), stroke.clone(), layout.clone());
+        let (film, playhead) = (cluster.film.clone(), playhead.clone());
+        Callback::from(move |event: MouseEvent| {
+            // The end of a line is no click.
+            if stroke.is_line.take() {
+                return;
+            }
+            let place = place_of(&event, layout.size).filter(|_| desk.cut().is_none());
+            let message = place.and_then(|place| message_at(&film, &layout, playhead.now(), place));
+            if let Some(selected) = message.map(Selected::Message).or_else(|| picked(&event)) {
+                desk.pick(selected);
+            }
+        })
+    };
+    let draws = drawing_cut(&stroke, layout, desk);
+    let above = if IS_LIVE { moving_marks(cluster, layout, playhead, desk) } else { Html::default() };
+    html! {
+        <div class="cluster" role="group" tabindex="0" aria-label={strings::CLUSTER} onkeydown={playhead.on_key()}
+            {onclick} onpointerdown={draws.clone()} onpointermove={draws.clone()} onpointerup={draws}>
+            { picture }
+            { above }
+        </div>
+    }
+}
+
+/// A line that is being drawn through the picture.
+#[derive(Default)]
+struct Stroke {
+    from: Cell<Option<(i32, i32)>>,
+    /// Whether it is longer than a click.
+    is_line: Cell<bool>,
+}
+
+/// The shortest line that counts, in units of the picture.
+const LINE_MIN: i32 = 20;
+
+/// While a cut is drawn, a line through the picture puts who is beyond it on side B.
+fn drawing_cut(stroke: &Rc<Stroke>, layout: &Layout, desk: &Desk) -> Callback<PointerEvent> {
+    let (stroke, layout, desk) = (stroke.clone(), layout.clone(), desk.clone());
+    Callback::from(move |event: PointerEvent| {
+        let (Some(cut), Some((x, y))) = (desk.cut(), place_of(&event, layout.size)) else { return };
+        match (event.type_().as_str(), stroke.from.get()) {
+            ("pointerdown", _) => {
+                stroke.from.set(Some((x, y)));
+                stroke.is_line.set(false);
+            }
+            ("pointermove", Some((x0, y0))) if (x - x0).abs() + (y - y0).abs() >= LINE_MIN => {
+                stroke.is_line.set(true);
+                desk.set_cut(Some(cut.along([(x0, y0), (x, y)], &layout.places)));
+            }
+            ("pointerup", _) => stroke.from.set(None),
+            _ => {}
+        }
+    })
+}
+
+/// Where in the picture, in its units, something points.
+fn place_of(event: &MouseEvent, size: Size) -> Option<(i32, i32)> {
+    let target = event.target_dyn_into::<Element>()?;
+    let picture = target.closest(".cluster").ok()??.first_element_child()?.get_bounding_client_rect();
+    let (width, height) = (f64::from(size.width), f64::from(size.height));
+    let scale = (picture.width() / width).min(picture.height() / height);
+    let x = (f64::from(event.client_x()) - picture.left() - picture.width() / 2.0) / scale + width / 2.0;
+    let y = (f64::from(event.client_y()) - picture.top() - picture.height() / 2.0) / scale + height / 2.0;
+    Some((x as i32, y as i32))
+}
+
+/// The cluster to look at.
+pub fn still_cluster(cluster: &Cluster, at: Tick) -> Html {
+    let layout = layout_of(cluster);
+    let marks = still_marks(cluster.film, cluster.kinds, &layout, at);
+    drawing(cluster, &layout, at, &Desk::default(), marks)
+}
+
+/// Where something that was chosen stands, in percent of the picture's width and height.
+pub fn place_of_chosen(cluster: &Cluster, chosen: Selected, at: Tick) -> (i32, i32) {
+    place_in(&layout_of(cluster), cluster.film, chosen, at)
+}
+
+/// The same in any layout.
+pub fn place_in(layout: &Layout, film: &Film, chosen: Selected, at: Tick) -> (i32, i32) {
+    let middle = |endpoint| {
+        let place = layout.place(endpoint);
+        (place.x, place.y)
+    };
+    let (x, y) = match chosen {
+        Selected::Replica(replica) => middle(Endpoint::Replica(replica)),
+        Selected::Client(client) => middle(Endpoint::Client(client)),
+        Selected::Link(from, to) => {
+            let ((x0, y0), (x1, y1)) = (middle(from), middle(to));
+            (x0.midpoint(x1), y0.midpoint(y1))
+        }
+        Selected::Message(message) if (message.0 as usize) < film.recording().journeys().len() => {
+            let glyph = layout.flight(film, message).glyph(at, false);
+            (glyph.x / 10, glyph.y / 10)
+        }
+        Selected::Message(_) => (layout.size.width / 2, layout.size.height / 2),
+    };
+    (x * 100 / layout.size.width, y * 100 / layout.size.height)
+}
+
+fn layout_of(cluster: &Cluster) -> Layout {
+    let recording = cluster.film.recording();
+    // Whoever never says anything is left out, except for Ana and Ben.
+    let n_active = recording.operations().iter().map(|operation| operation.client + 1).max().unwrap_or_default();
+    let n_clients = n_active.max(cluster.sites.map_or(2, |sites| sites.n)).min(recording.n_clients());
+    match cluster.sites {
+        Some(sites) => Layout::at_sites(sites, n_clients, cluster.size),
+        None => Layout::new(recording.n_replicas(), n_clients, cluster.size),
+    }
+}
+
+/// What the picture says, for everybody.
+pub fn summary(film: &Film, at: Tick) -> Html {
+    let state = ClusterState::on(film, at);
+    html! { <p class="summary">{ strings::summary(film, &state, at) }</p> }
+}
+
+fn drawing(cluster: &Cluster, layout: &Layout, at: Tick, desk: &Desk, marks: Html) -> Html {
+    let Size { width, height } = layout.size;
+    let state = ClusterState::on(cluster.film, at);
+    let summary = named(&strings::summary(cluster.film, &state, at));
+    let old = outdated(cluster.film.recording(), cluster.holdings, at);
+    html! {
+        <svg class={classes!("cluster-picture", desk.cut().is_some().then_some("cutting"))} role="img"
+            aria-label={format!("{}. {summary}", cluster.label)} viewBox={format!("0 0 {width} {height}")}>
+            { by_key(layout.frames.iter().enumerate().map(site)) }
+            { links(cluster.film, layout, &state, desk) }
+            { by_key(layout.places.iter().map(|place| card(place, cluster, &old, &state, at, desk))) }
+            { marks }
+        </svg>
+    }
+}
+
+/// The frame of a site, with its name.
+fn site((at, frame): (usize, &Frame)) -> Html {
+    let Frame { x, y, width, height } = *frame;
+    html! {
+        <g key={at} class="site">
+            <rect x={x.to_string()} y={y.to_string()} width={width.to_string()} height={height.to_string()} rx="10" />
+            <text x={(x + width / 2).to_string()} y={(y + 16).to_string()}>{ strings::site(at) }</text>
+        </g>
+    }
+}
+
+/// What of the picture a click hit.
+fn picked(event: &MouseEvent) -> Option<Selected> {
+    let hit = event.target_dyn_into::<Element>()?.closest("[data-pick]").ok()??;
+    Selected::of_name(&hit.get_attribute("data-pick")?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ssg::render;
+    use crate::viz::test_trace::{ms, small_run};
+
+    const KINDS: &[Kind] = &[Kind { word: "Fetch", shape: Shape::Diamond, is_answer: false }];
+
+    #[derive(Properties, PartialEq)]
+    struct PageProps {
+        at: Tick,
+    }
+
+    #[component]
+    fn Page(props: &PageProps) -> Html {
+        let film = small_run().film();
+        let holdings = vec![vec!["x=7".to_owned()], ["a=1", "b=2", "c=3", "d=4", "e=5"].map(str::to_owned).to_vec()];
+        let picture = Cluster {
+            film: &film,
+            kinds: KINDS,
+            holdings: &holdings,
+            size: Size::WIDE,
+            wrong: &[],
+            sites: None,
+            label: "Cluster",
+        };
+        cluster(&picture, &Playhead::standing(std::slice::from_ref(&film), props.at), &Desk::default())
+    }
+
+    fn page(at: Tick) -> String {
+        let html = render::<Page>(PageProps { at });
+        assert!(!html.contains("style="), "{html}");
+        html
+    }
+
+    #[test]
+    fn the_picture_is_also_a_sentence() {
+        let html = page(ms(8));
+        let sentence = "Cluster. At 8 ms: A, B up; C down; some links are cut; some messages are held back; \
+                        2 messages in flight: B → A Fetched x=7, C → B Gossip.";
+        assert!(html.contains(sentence), "{html}");
+    }
+
+    #[test]
+    fn faults_are_drawn_and_not_only_coloured() {
+        let html = page(ms(8));
+        assert!(html.contains("class=\"card down\"") && html.contains(">down</text>"), "{html}");
+        assert!(html.contains("d=\"M-66 -40L66 40"), "the card is crossed: {html}");
+        assert!(["held", "lost", "crack"].iter().all(|class| html.contains(&format!("class=\"{class}\""))), "{html}");
+        let is_marked = |html: &str, class: &str| {
+            let end = html.find(&format!("\" class=\"{class}\"")).expect("the marks are one path");
+            !html[..end].ends_with("d=\"")
+        };
+        assert!(is_marked(&html, "cut-mark") && is_marked(&html, "held-mark"), "{html}");
+        let sound = page(ms(12));
+        assert!(!is_marked(&sound, "cut-mark") && !sound.contains("card down"), "{sound}");
+    }
+
+    #[test]
+    fn clients_show_what_they_wait_for_and_then_what_they_got() {
+        assert!(page(ms(8)).contains(">What is x?</text>"));
+        assert!(page(ms(12)).contains(">Got 7</text>"));
+    }
+
+    #[test]
+    fn what_does_not_fit_on_a_card_is_counted() {
+        let html = page(ms(3));
+        assert!(html.contains(">a=1</text>") && html.contains(">+ 2 more</text>"), "{html}");
+        assert!(html.contains("B, up: a=1, b=2, c=3, d=4, e=5"), "all of it in the title: {html}");
+    }
+}

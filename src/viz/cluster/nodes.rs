@@ -1,0 +1,401 @@
+//! The servers and the people in the picture of a cluster.
+//!
+//! Where there is room, a server has its name on the left, what it holds on the right, and its troubles above; and a
+//! person has a speech bubble. In small pictures both are cards of a few lines.
+
+use faultline_model::history::{Command, Operation, Outcome};
+use faultline_model::ids::Endpoint;
+use faultline_model::tick::Tick;
+use faultline_model::trace::Recording;
+use yew::prelude::*;
+
+use super::Cluster;
+use super::controls::Desk;
+use super::layout::Place;
+use super::state::{ClusterState, ReplicaState};
+use crate::viz::avatar::{Mood, face};
+use crate::viz::strings;
+
+/// The width of a letter on a card.
+const LETTER: i32 = 7;
+const LINE: i32 = 15;
+
+/// The lines on replicas' cards that are older than what another one holds under the same key.
+pub fn outdated(recording: &dyn Recording, holdings: &[Vec<String>], at: Tick) -> Vec<String> {
+    let mut lines: Vec<&String> = holdings.iter().flatten().collect();
+    lines.sort();
+    lines.dedup();
+    let key = |line: &str| line.split_once('=').map(|(key, _)| key.to_owned());
+    let operations = recording.operations();
+    let written = |line: &str| {
+        let is_it = |operation: &&Operation| match &operation.action {
+            Command::Write(value) => operation.invoked <= at && format!("{}={value}", operation.key) == line,
+            _ => false,
+        };
+        operations.iter().rev().take(WRITES_MAX).find(is_it).map(|operation| operation.invoked)
+    };
+    let mut old = Vec::new();
+    for same_key in lines.chunk_by(|one, other| key(one) == key(other)).filter(|lines| lines.len() > 1) {
+        let ages: Vec<_> = same_key.iter().map(|line| written(line)).collect();
+        let newest = ages.iter().max().copied().flatten();
+        old.extend(
+            same_key
+                .iter()
+                .zip(&ages)
+                .filter(|(_, age)| age.is_some() && **age < newest)
+                .map(|(line, _)| (*line).clone()),
+        );
+    }
+    old
+}
+
+/// How many of the last operations are looked at for the age of a value.
+const WRITES_MAX: usize = 100;
+
+/// Whether a value, such as `x=1`, had been written over at a time, as far as clients had asked for it.
+pub fn is_overwritten(recording: &dyn Recording, line: &str, at: Tick) -> bool {
+    let Some((key, value)) = line.split_once('=') else { return false };
+    let operations = recording.operations().iter().rev().filter(|operation| operation.invoked <= at);
+    let written = operations.take(WRITES_MAX).filter_map(|operation| match &operation.action {
+        Command::Write(value) if operation.key.to_string() == key => Some(value.to_string()),
+        _ => None,
+    });
+    written.enumerate().find(|(_, written)| written == value).is_some_and(|(n_later, _)| n_later > 0)
+}
+
+pub fn card(place: &Place, cluster: &Cluster, old: &[String], state: &ClusterState, at: Tick, desk: &Desk) -> Html {
+    let (name, class, side) = desk.standing(place.endpoint);
+    let transform = format!("translate({} {})", place.x, place.y);
+    let content = match place.endpoint {
+        Endpoint::Replica(replica) => replica_card(place, replica, cluster, old, state),
+        Endpoint::Client(client) => client_card(place, client, cluster, state, at),
+    };
+    html! {
+        <g key={name.clone()} {class} data-pick={name} {transform}>
+            { content }
+            if !side.is_empty() {
+                <text class="side" x={(14 - place.half_width).to_string()} y="5">{ side }</text>
+            } else {
+                <g></g>
+            }
+        </g>
+    }
+}
+
+fn frame(class: &'static str, place: &Place, radius: i32) -> Html {
+    let (width, height) = (place.half_width, place.half_height);
+    html! {
+        <rect {class} x={(-width).to_string()} y={(-height).to_string()} width={(2 * width).to_string()}
+            height={(2 * height).to_string()} rx={radius.to_string()} />
+    }
+}
+
+fn text_at(class: &'static str, x: i32, y: i32, text: String) -> Html {
+    html! { <text key={y} {class} x={x.to_string()} y={y.to_string()}>{ text }</text> }
+}
+
+/// How many letters fit on a card.
+fn n_letters(place: &Place) -> usize {
+    ((2 * place.half_width - 8) / LETTER).max(2) as usize
+}
+
+/// What stands on a card: what a replica holds.
+const HELD: &str = "held";
+/// The width of a letter of a large value.
+const LARGE_LETTER: i32 = 11;
+
+/// A value on a card, around a point: newest ones are solid, older ones dashed.
+fn value((x, y): (i32, i32), text: &str, is_old: bool, is_large: bool, room: i32) -> Html {
+    let (letter, padding, height, drop) = if is_large { (LARGE_LETTER, 18, 42, 7) } else { (LETTER, 8, 14, 4) };
+    let text = fitting(text, "=", ((room - padding) / letter).max(2) as usize);
+    let width = text.chars().count() as i32 * letter + padding;
+    let class = classes!("value", is_old.then_some("old"), is_large.then_some("large"));
+    html! {
+        <g key={y} {class}>
+            <rect x={(x - width / 2).to_string()} y={(y - height / 2).to_string()} width={width.to_string()}
+                height={height.to_string()} rx="3" />
+            { text_at(HELD, x, y + drop, text) }
+        </g>
+    }
+}
+
+fn replica_card(place: &Place, replica: u8, cluster: &Cluster, old: &[String], state: &ClusterState) -> Html {
+    let Some(own) = state.replicas.get(usize::from(replica)) else { return Html::default() };
+    let held: &[String] = cluster.holdings.get(usize::from(replica)).map_or(&[], Vec::as_slice);
+    let name = strings::called(Endpoint::Replica(replica));
+    let title = format!("{name}, {}: {}", strings::replica_state(own), strings::list(held.iter().cloned()));
+    let (width, height) = (place.half_width, place.half_height);
+    let class = match (own.is_up, own.term) {
+        (true, None) => "card",
+        (true, Some(_)) => "card leads",
+        (false, _) => "card down",
+    };
+    let cross = format!("M{} {}L{width} {height}M{width} {}L{} {height}", -width, -height, -height, -width);
+    // Drawn by hand: the lines run a little beyond the corners.
+    let edge = format!("M{} {height}H{}M{width} {}V{}", -width - 3, width + 3, -height - 3, height + 3);
+    let is_roomy = width >= ROOMY;
+    html! {
+        <>
+            <title>{ title }</title>
+            { frame(class, place, if is_roomy { 1 } else { 5 }) }
+            <path class="edge" d={if own.is_up && is_roomy { edge } else { String::new() }} />
+            <path class="cross" d={if own.is_up { String::new() } else { cross }} />
+            if is_roomy {
+                { roomy(place, replica, own, held, old) }
+            } else {
+                { compact(place, replica, own, held, old) }
+            }
+        </>
+    }
+}
+
+/// From this half width on there is room for a name beside what is held.
+const ROOMY: i32 = 55;
+
+/// The name on the left, what is held on the right, and above the card what else there is to say.
+fn roomy(place: &Place, replica: u8, own: &ReplicaState, held: &[String], old: &[String]) -> Html {
+    let (width, height) = (place.half_width, place.half_height);
+    let role = own.term.map(|_| strings::LEADER.to_owned());
+    let troubles = strings::troubles(own).into_iter();
+    let above = if own.is_up { strings::list(role.into_iter().chain(troubles)) } else { strings::DOWN.to_owned() };
+    let above_class = if own.is_up && own.term.is_some() { "role" } else { "trouble" };
+    let n_max = (2 * height / LINE - 1).max(1) as usize;
+    let mut lines: Vec<String> = if own.is_up { held.to_vec() } else { Vec::new() };
+    if lines.len() > n_max {
+        let more = strings::more(lines.len() + 1 - n_max);
+        lines.truncate(n_max - 1);
+        lines.push(more);
+    }
+    let room = 2 * width - 48;
+    let middle = width - 6 - room / 2;
+    // A single value can be read from far away.
+    let is_large = matches!(lines.as_slice(), [text] if fitting(text, "=", 9).len() <= 9);
+    let top = -(lines.len() as i32 - 1) * LINE / 2;
+    let line = |(at, text): (i32, &String)| match text.contains('=') {
+        true => value((middle, top + at * LINE), text, old.contains(text), is_large, room),
+        false => text_at(HELD, middle, top + at * LINE + 4, shorten(text, (room / LETTER) as usize)),
+    };
+    html! {
+        <>
+            { text_at(if own.is_up { above_class } else { "down-word" }, 0, -height - 7, above) }
+            { text_at("letter", 24 - width, 6, strings::called(Endpoint::Replica(replica))) }
+            { text_at("id", 24 - width, 22, Endpoint::Replica(replica).to_string()) }
+            <g>{ for (0..).zip(&lines).map(line) }</g>
+        </>
+    }
+}
+
+/// All of it in lines, one below the other.
+fn compact(place: &Place, replica: u8, own: &ReplicaState, held: &[String], old: &[String]) -> Html {
+    let n_lines = usize::try_from((2 * place.half_height - 8) / LINE - 1).unwrap_or_default();
+    let (role, lines) = card_lines(own, held, n_lines);
+    let top = 5 - lines.len() as i32 * LINE / 2;
+    let line = |(at, (class, text)): (i32, &(&'static str, String))| {
+        let y = top + LINE * (at + 1);
+        match *class {
+            HELD if text.contains('=') => value((0, y - 4), text, old.contains(text), false, 2 * place.half_width - 4),
+            class => text_at(class, 0, y, shorten(text, n_letters(place))),
+        }
+    };
+    html! { <>{ name_line(Endpoint::Replica(replica), 0, top, &role) }<g>{ for (0..).zip(&lines).map(line) }</g></> }
+}
+
+/// Who it is: the name in stories, and the one in steps and links.
+fn name_line(endpoint: Endpoint, x: i32, y: i32, role: &str) -> Html {
+    html! {
+        <text class="name" x={x.to_string()} y={y.to_string()}>
+            { strings::called(endpoint) }<tspan class="id" dx="4">{ endpoint.to_string() }</tspan>{ role }
+        </text>
+    }
+}
+
+/// What stands on a card beside the name, and below it with its class: that the replica is down, or that it leads, its
+/// troubles and what it holds.
+fn card_lines(own: &ReplicaState, held: &[String], n_max: usize) -> (String, Vec<(&'static str, String)>) {
+    let (mut beside_name, mut lines) = (String::new(), Vec::new());
+    match own.is_up {
+        false => lines.push(("down-word", strings::DOWN.to_owned())),
+        true => {
+            // A card has room for the figure; the title has the whole sentence.
+            let short = |trouble: String| trouble.strip_prefix("clock ").map_or_else(|| trouble.clone(), str::to_owned);
+            let troubles = strings::troubles(own).into_iter().map(short);
+            let troubles = strings::list(troubles);
+            lines.extend((!troubles.is_empty()).then_some(("trouble", troubles)));
+            lines.extend(held.iter().map(|line| (HELD, line.clone())));
+            if own.term.is_some() {
+                match lines.len() < n_max {
+                    true => lines.insert(0, ("role", strings::LEADER.to_owned())),
+                    false => beside_name = format!(" {}", strings::LEADS),
+                }
+            }
+        }
+    }
+    if lines.len() > n_max && n_max > 1 {
+        let more = strings::more(lines.len() + 1 - n_max);
+        lines.truncate(n_max - 1);
+        lines.push((HELD, more));
+    }
+    lines.truncate(n_max);
+    (beside_name, lines)
+}
+
+/// The room that a face takes on a client's card.
+const FACE: i32 = 30;
+
+fn client_card(place: &Place, client: u8, cluster: &Cluster, state: &ClusterState, at: Tick) -> Html {
+    let name = strings::called(Endpoint::Client(client));
+    let newest = state.clients.get(usize::from(client)).copied().flatten();
+    let operation = newest.and_then(|op| cluster.film.recording().operations().get(op.0 as usize));
+    let is_answered = operation.is_some_and(|operation| operation.returned.is_some_and(|returned| returned <= at));
+    let lost = lost_write(client, cluster, state, at);
+    let utterance = match (&lost, operation) {
+        (Some(lost), _) => format!("{lost} is gone"),
+        (None, Some(operation)) => speech(operation, is_answered),
+        (None, None) => String::new(),
+    };
+    let whole = operation.map_or(String::new(), |operation| match is_answered {
+        true => format!("{name}: {}, {}", operation.action.about(operation.key), strings::answer(operation)),
+        false => format!("{name}: {} …", operation.action.about(operation.key)),
+    });
+    let is_robbed = lost.is_some();
+    let is_write = operation.is_some_and(|operation| matches!(operation.action, Command::Write(_)));
+    let is_wrong = !is_write && cluster.wrong.iter().any(|(op, seen)| Some(*op) == newest && *seen <= at);
+    let mood = match operation {
+        Some(_) if is_wrong || is_robbed => Mood::Bad,
+        Some(operation) if is_answered && operation.outcome.is_answer() => Mood::Good,
+        Some(_) if is_answered => Mood::Bad,
+        _ => Mood::Calm,
+    };
+    let title = if whole.is_empty() { name } else { whole };
+    let look = classes!("person", mood.class(), (client % 2 == 1).then_some("ben"));
+    if place.is_person() {
+        let (bubble, tail) = bubble(&utterance);
+        return html! {
+            <>
+                <title>{ title }</title>
+                <rect class="whole" x="-62" y="-74" width="124" height="148" />
+                <g class={look} transform="translate(0 4) scale(.85)">{ face(client, mood) }</g>
+                { name_line(Endpoint::Client(client), 0, 61, "") }
+                <circle class="port" cx={place.port.to_string()} r="4" />
+                <g class={if mood == Mood::Bad { "bubble wrong" } else { "bubble" }}>
+                    <path d={bubble} /><path d={tail} />
+                    { text_at("said", 0, -53, utterance) }
+                </g>
+            </>
+        };
+    }
+    // A narrow card has no room for a face.
+    let x = if place.half_width >= 50 { FACE / 2 } else { 0 };
+    let middle = Place { half_width: place.half_width - x, ..*place };
+    let transform = format!("translate({} 1) scale(.36)", x - place.half_width);
+    html! {
+        <>
+            <title>{ title }</title>
+            { frame(if mood == Mood::Bad { "card client wrong" } else { "card client" }, place, 6) }
+            <g class={look} {transform}>{ if x > 0 { face(client, mood) } else { Html::default() } }</g>
+            { name_line(Endpoint::Client(client), x, if utterance.is_empty() { 5 } else { -3 }, "") }
+            { text_at("said", x, 13, briefly(&utterance, n_letters(&middle))) }
+        </>
+    }
+}
+
+/// The newest write of a client to a key, as `x=2`, if it was confirmed and no server has it any more. What she has
+/// replaced herself is not missed.
+fn lost_write(client: u8, cluster: &Cluster, state: &ClusterState, at: Tick) -> Option<String> {
+    let operations = cluster.film.recording().operations();
+    let wrong = cluster.wrong.iter().filter(|(_, seen)| *seen <= at);
+    let own = wrong.filter_map(|(op, _)| operations.get(op.0 as usize)).filter(|operation| operation.client == client);
+    let is_replaced = |by_now: &Operation| {
+        let later = operations.iter().filter(|operation| operation.id > by_now.id && operation.invoked <= at);
+        later.filter(|later| later.action.is_write()).any(|later| (later.client, &later.key) == (client, &by_now.key))
+    };
+    // Who was refused was wronged, too, but knows that nothing was saved.
+    let missed = own.filter(|operation| operation.outcome.is_answer() && !is_replaced(operation));
+    let mut written = missed.filter_map(|operation| match &operation.action {
+        Command::Write(value) => Some(format!("{}={value}", operation.key)),
+        _ => None,
+    });
+    let up = || cluster.holdings.iter().zip(&state.replicas).filter(|(_, replica)| replica.is_up);
+    let is_held = |written: &String| up().flat_map(|(held, _)| held).any(|held| held == written);
+    written.rfind(|written| !is_held(written))
+}
+
+/// The outline around what is said, and what points at who says it.
+fn bubble(utterance: &str) -> (String, String) {
+    if utterance.is_empty() {
+        return Default::default();
+    }
+    let half = (utterance.chars().count() as i32 * 15 / 4 + 10).min(70);
+    (format!("M{} -72h{}v28h-{}z", -half, 2 * half, 2 * half), "M-7 -44.6L0 -35L7 -44.6".to_owned())
+}
+
+/// What a client says: what it asks for, then what came of it.
+pub fn speech(operation: &Operation, is_answered: bool) -> String {
+    let Operation { action, key, outcome, .. } = operation;
+    if !is_answered {
+        return match action {
+            Command::Read => format!("What is {key}?"),
+            Command::Write(value) => format!("Write {key}={value}"),
+            Command::Add(word) => format!("Add {word}"),
+            Command::Withdraw(amount) => format!("Withdraw {amount}"),
+            Command::Increment(amount) => format!("Add {amount}"),
+        };
+    }
+    match (action, outcome) {
+        (Command::Read, Outcome::Done(_)) => format!("Got {outcome}"),
+        (Command::Write(value), Outcome::Done(_)) => format!("Saved {key}={value}"),
+        (Command::Withdraw(amount), Outcome::Done(_)) => format!("Paid out {amount}"),
+        (_, Outcome::Done(_)) => "Saved".to_owned(),
+        (_, Outcome::TimedOut | Outcome::Pending) => "No answer".to_owned(),
+        (_, Outcome::Declined(_)) => "Declined".to_owned(),
+        (_, Outcome::Refused { .. }) => "Refused".to_owned(),
+        (_, Outcome::Failed { .. }) => "Failed".to_owned(),
+    }
+}
+
+/// What a client says in at most so many characters: without the key, then without the verb. The value counts most.
+pub fn briefly(utterance: &str, n_max: usize) -> String {
+    let (verb, rest) = utterance.split_once(' ').unwrap_or(("", utterance));
+    let value = rest.split_once('=').map_or(rest, |(_, value)| value);
+    let shorter = match utterance.strip_prefix("What is ") {
+        Some(question) => [question.to_owned(), question.to_owned()],
+        None => [format!("{verb} {value}"), value.to_owned()],
+    };
+    let fitting =
+        std::iter::once(utterance.to_owned()).chain(shorter.clone()).find(|text| text.chars().count() <= n_max);
+    fitting.unwrap_or_else(|| shorten(&shorter[1], n_max))
+}
+
+/// A text of at most so many characters: without what stands before the mark, if that helps.
+pub fn fitting(text: &str, mark: &str, n_max: usize) -> String {
+    let is_long = text.chars().count() > n_max;
+    let rest = text.split_once(mark).filter(|_| is_long).map(|(_, rest)| rest);
+    shorten(rest.unwrap_or(text), n_max)
+}
+
+/// A text of at most so many characters.
+pub fn shorten(text: &str, n_max: usize) -> String {
+    match text.chars().count() > n_max {
+        true => text.chars().take(n_max.saturating_sub(1)).chain(['…']).collect(),
+        false => text.to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_narrow_card_keeps_the_value() {
+        let check = |utterance, n_max, expected| assert_eq!(briefly(utterance, n_max), expected);
+        check("Saved x=1", 11, "Saved x=1");
+        check("Saved title=sea", 11, "Saved sea");
+        check("Got sea and sun", 11, "sea and sun");
+        check("Paid out 80", 11, "Paid out 80");
+        check("What is title?", 11, "title?");
+        check("No answer", 11, "No answer");
+        check("Write recommendation=none", 11, "Write none");
+        check("What is recommendations?", 11, "recommenda…");
+        check("Refused", 3, "Re…");
+    }
+}

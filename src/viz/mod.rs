@@ -1,0 +1,22 @@
+//! SVG visualisations shared by several labs, and their playback. Nothing here knows a protocol or a lab.
+//!
+//! Each visualisation is a function of a trace and a playhead, and has a text alternative. Geometry is kept in `layout`
+//! modules, apart from the markup, so that it can be tested without rendering.
+
+pub mod avatar;
+pub mod captions;
+pub mod chart;
+pub mod cluster;
+pub mod event_log;
+pub mod hash_ring;
+pub mod message_style;
+pub mod playback;
+pub mod primitives;
+pub mod queue;
+pub mod replica_table;
+pub mod shard_grid;
+pub mod space_time;
+pub mod strings;
+#[cfg(test)]
+pub(crate) mod test_trace;
+pub mod verdicts;

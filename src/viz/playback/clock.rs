@@ -1,0 +1,372 @@
+//! What moves the playhead: the browser's frames while it plays, and the timers that tell the page of it.
+
+use std::any::Any;
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use faultline_model::tick::Tick;
+use gloo::timers::callback::Timeout;
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
+use yew::prelude::*;
+
+use super::speed::own_speed;
+use crate::platform::browser::{self, IS_LIVE};
+use crate::viz::playback::trace_index::Film;
+
+/// The shortest and the longest pause between two renderings while playing, in milliseconds.
+const REDRAW_MS: (f64, f64) = (100.0, 600.0);
+/// How many times as long as its frame a pause lasts: a slow page is rendered less often.
+const REDRAW_SHARE: f64 = 10.0;
+/// The longest time between two frames that counts, in milliseconds: a hidden page does not run ahead.
+const FRAME_MS_MAX: f64 = 100.0;
+/// How long an event is shown where nothing glides, in milliseconds.
+const STILL_MS: f64 = 500.0;
+/// How long the page has to be drawn, with what is late, before anybody asks where things stand in it, in milliseconds:
+/// asking earlier would have it laid out on the spot, and once more for the frame.
+const LOOK_MS: u32 = 60;
+/// How long the playhead rests before the caller hears of it, in milliseconds.
+const REST_MS: u32 = 300;
+/// How long until a run that was asked for is there, in milliseconds.
+const SOON_MS: u32 = 60;
+
+/// What the browser calls with the time of a frame.
+type OnFrame = Closure<dyn FnMut(f64)>;
+
+/// Something that outlives a rendering, by its name, and whether the present rendering uses it.
+type Kept = (String, Rc<dyn Any>, bool);
+
+/// A part of a run, which plays by itself.
+#[derive(Debug, Clone, Copy)]
+pub struct Part {
+    /// Where it begins; none for where the playhead stands, or for the beginning if that is the end.
+    pub from: Option<Tick>,
+    /// Where it ends; none for the end of the run.
+    pub until: Option<Tick>,
+    /// How long it lasts on the page, in milliseconds; none for the run's own speed.
+    pub lasts_ms: Option<u64>,
+}
+
+/// What moves with the playhead: takes its place, and whether nothing may glide.
+pub type Mover = Box<dyn Fn(Tick, bool)>;
+
+/// What lives as long as the component that owns the playhead.
+#[derive(Default)]
+pub struct Clock {
+    pub at: Cell<Tick>,
+    /// The place that the caller gave or heard of last.
+    agreed: Cell<Option<Tick>>,
+    pub is_playing: Cell<bool>,
+    is_still: Cell<bool>,
+    /// Microseconds of the run in a second, if chosen.
+    pub speed: Cell<Option<u64>>,
+    films: RefCell<Vec<Rc<Film>>>,
+    pub movers: RefCell<Vec<Mover>>,
+    pub lookers: RefCell<Vec<Box<dyn Fn()>>>,
+    look: RefCell<Option<Timeout>>,
+    kept: RefCell<Vec<Kept>>,
+    pub update: RefCell<Option<UseForceUpdateHandle>>,
+    /// What of the next run is to be played.
+    asked: Cell<Option<Part>>,
+    /// Where the part that plays ends, and how many microseconds of it pass in a second.
+    part: Cell<Option<(Tick, u64)>>,
+    on_rest: RefCell<Callback<Tick>>,
+    rest: RefCell<Option<Timeout>>,
+    frame: Cell<Option<i32>>,
+    on_frame: RefCell<Option<OnFrame>>,
+    /// When the last frame and the last rendering were.
+    framed_ms: Cell<f64>,
+    drawn_ms: Cell<f64>,
+    /// Whether the last frame was followed by a rendering, and how long it is until the next one.
+    is_drawn: Cell<bool>,
+    pause_ms: Cell<f64>,
+    /// The place of the last rendering.
+    drawn_at: Cell<Tick>,
+    /// What of the time that passed has not moved the playhead yet: microseconds of the run, or milliseconds.
+    rest_us: Cell<f64>,
+    still_ms: Cell<f64>,
+}
+
+impl Clock {
+    /// One that stands.
+    #[cfg(test)]
+    pub fn standing(films: &[Rc<Film>], at: Tick) -> Clock {
+        let clock = Clock::default();
+        *clock.films.borrow_mut() = films.to_vec();
+        clock.at.set(at.min(clock.end()));
+        clock
+    }
+
+    /// Takes what the new rendering of its component is about. Where `at` changes, the playhead goes there.
+    pub fn begin_rendering(self: &Rc<Self>, films: &[Rc<Film>], at: Tick, on_rest: &Callback<Tick>) {
+        *self.films.borrow_mut() = films.to_vec();
+        self.on_rest.borrow_mut().clone_from(on_rest);
+        self.movers.borrow_mut().clear();
+        self.lookers.borrow_mut().clear();
+        // What the last rendering did not use is dropped, and what it used has to be used again.
+        self.kept.borrow_mut().retain_mut(|(_, _, is_used)| std::mem::take(is_used));
+        if self.agreed.replace(Some(at)) != Some(at) {
+            self.is_playing.set(false);
+            self.at.set(at);
+        }
+        self.at.set(self.at.get().min(self.end()));
+        match self.asked.take() {
+            Some(part) => self.begin_part(part),
+            None => self.drawn_at.set(self.at.get()),
+        }
+    }
+
+    /// Plays a part of the run; where motion is unwelcome it only shows how it ends.
+    pub fn begin_part(self: &Rc<Self>, Part { from, until, lasts_ms }: Part) {
+        self.pause();
+        let (at, end) = (self.at.get(), self.end());
+        let ends = until.unwrap_or(end).min(end);
+        let from = from.unwrap_or(if at < ends { at } else { Tick::ZERO });
+        self.at.set(ends);
+        if from < ends && !browser::wants_no_motion() {
+            self.at.set(from);
+            let pace = lasts_ms.map_or_else(|| own_speed(end), |ms| (ends.0 - from.0) * 1_000 / ms.max(1));
+            // A longer run may be on its way.
+            self.part.set(Some((until.unwrap_or(Tick(u64::MAX)), pace.max(1))));
+            self.play();
+        }
+        self.drawn_at.set(self.at.get());
+    }
+
+    /// See [`super::Playhead::ask_for_part`].
+    pub fn ask_for_part(&self, part: Part) {
+        if IS_LIVE {
+            self.asked.set(Some(part));
+            self.redraw();
+        }
+    }
+
+    /// See [`super::Playhead::keep`].
+    pub fn keep<T: 'static>(&self, name: String, make: impl FnOnce() -> T) -> Rc<T> {
+        let mut kept = self.kept.borrow_mut();
+        if let Some((_, thing, is_used)) = kept.iter_mut().find(|(other, _, _)| *other == name)
+            && let Ok(thing) = thing.clone().downcast()
+        {
+            *is_used = true;
+            return thing;
+        }
+        let thing = Rc::new(make());
+        kept.push((name, thing.clone(), true));
+        thing
+    }
+
+    /// Plays the run from its start a moment later, when whoever asked for another run has got it. Nothing plays by
+    /// itself where motion is unwelcome.
+    pub fn replay_soon(self: &Rc<Self>) {
+        let clock = Rc::downgrade(self);
+        let replay = move || {
+            if let Some(clock) = clock.upgrade().filter(|_| !browser::wants_no_motion()) {
+                clock.pause();
+                clock.at.set(Tick::ZERO);
+                clock.play();
+                clock.redraw();
+            }
+        };
+        *self.rest.borrow_mut() = Some(Timeout::new(SOON_MS, replay));
+    }
+
+    pub fn end(&self) -> Tick {
+        self.films.borrow().iter().map(|film| film.end()).max().unwrap_or_default()
+    }
+
+    pub fn speed(&self) -> u64 {
+        self.speed.get().unwrap_or_else(|| own_speed(self.end()))
+    }
+
+    /// How many microseconds pass in a second while it plays.
+    fn pace(&self) -> u64 {
+        let of_part = self.part.get().map(|(_, pace)| pace);
+        self.speed.get().or(of_part).unwrap_or_else(|| self.speed())
+    }
+
+    pub fn stop_after(&self, at: Tick) -> Option<Tick> {
+        self.films.borrow().iter().filter_map(|film| film.stop_after(at)).min()
+    }
+
+    pub fn stop_before(&self, at: Tick) -> Option<Tick> {
+        self.films.borrow().iter().filter_map(|film| film.stop_before(at)).max()
+    }
+
+    /// Whether something happened after the one time and until the other.
+    fn has_stop_between(&self, after: Tick, until: Tick) -> bool {
+        self.stop_after(after).is_some_and(|stop| stop <= until)
+    }
+
+    pub fn go(&self, at: Tick) {
+        self.at.set(at.min(self.end()));
+        self.move_all();
+        self.redraw();
+        if !self.is_playing.get() {
+            self.settle();
+        }
+    }
+
+    pub fn move_all(&self) {
+        let is_still = self.is_still.get() && self.is_playing.get();
+        self.movers.borrow().iter().for_each(|mover| mover(self.at.get(), is_still));
+    }
+
+    pub fn look_soon(self: &Rc<Self>) {
+        let clock = Rc::downgrade(self);
+        let look = move || {
+            if let Some(clock) = clock.upgrade() {
+                clock.lookers.borrow().iter().for_each(|look| look());
+            }
+        };
+        let is_asked_for = !self.lookers.borrow().is_empty();
+        *self.look.borrow_mut() = is_asked_for.then(|| Timeout::new(LOOK_MS, look));
+    }
+
+    pub fn redraw(&self) {
+        if let Some(update) = &*self.update.borrow() {
+            update.force_update();
+        }
+    }
+
+    pub fn pause(&self) {
+        self.is_playing.set(false);
+        self.part.set(None);
+        self.end_frames();
+    }
+
+    /// Tells the caller where the playhead rests, unless it moves on soon.
+    pub fn settle(&self) {
+        let (at, on_rest) = (self.at.get(), self.on_rest.borrow().clone());
+        if !IS_LIVE || self.agreed.get() == Some(at) {
+            return;
+        }
+        *self.rest.borrow_mut() = Some(Timeout::new(REST_MS, move || on_rest.emit(at)));
+    }
+
+    pub fn end_frames(&self) {
+        if let Some(frame) = self.frame.take()
+            && let Some(window) = web_sys::window()
+        {
+            // Fails for no number of a frame.
+            let _ = window.cancel_animation_frame(frame);
+        }
+        *self.rest.borrow_mut() = None;
+    }
+
+    pub fn play(self: &Rc<Self>) {
+        if self.at.get() >= self.end() {
+            self.at.set(Tick::ZERO);
+        }
+        *self.rest.borrow_mut() = None;
+        self.is_playing.set(true);
+        self.is_still.set(browser::wants_no_motion());
+        self.framed_ms.set(f64::NAN);
+        self.rest_us.set(0.0);
+        // The first event without a wait.
+        self.still_ms.set(STILL_MS);
+        if self.on_frame.borrow().is_none() {
+            let clock = Rc::downgrade(self);
+            let on_frame = Closure::new(move |now_ms| {
+                if let Some(clock) = clock.upgrade() {
+                    clock.on_frame(now_ms);
+                }
+            });
+            *self.on_frame.borrow_mut() = Some(on_frame);
+        }
+        self.ask_for_frame();
+    }
+
+    fn ask_for_frame(&self) {
+        let Some(window) = web_sys::window() else { return };
+        if let Some(on_frame) = &*self.on_frame.borrow() {
+            self.frame.set(window.request_animation_frame(on_frame.as_ref().unchecked_ref()).ok());
+        }
+    }
+
+    fn on_frame(&self, now_ms: f64) {
+        self.frame.set(None);
+        if !self.is_playing.get() {
+            return;
+        }
+        let before_ms = self.framed_ms.replace(now_ms);
+        let passed_ms = if before_ms.is_nan() { 0.0 } else { (now_ms - before_ms).clamp(0.0, FRAME_MS_MAX) };
+        let (at, end) = (self.at.get(), self.part.get().map_or_else(|| self.end(), |(until, _)| until.min(self.end())));
+        let next = if self.is_still.get() { self.next_still(at, passed_ms) } else { self.next(at, passed_ms) }.min(end);
+        self.at.set(next);
+        self.move_all();
+        if next >= end {
+            self.pause();
+            self.redraw();
+            return self.settle();
+        }
+        self.ask_for_frame();
+        // The frame after a rendering is late by what the rendering took.
+        if self.is_drawn.take() {
+            self.pause_ms.set((passed_ms * REDRAW_SHARE).clamp(REDRAW_MS.0, REDRAW_MS.1));
+        }
+        let is_due = now_ms - self.drawn_ms.get() >= self.pause_ms.get();
+        if is_due && self.has_stop_between(self.drawn_at.get(), next) {
+            self.drawn_ms.set(now_ms);
+            self.is_drawn.set(true);
+            self.redraw();
+        }
+    }
+
+    /// Where the playhead is after so many milliseconds more.
+    fn next(&self, at: Tick, passed_ms: f64) -> Tick {
+        let us = self.rest_us.get() + passed_ms * self.pace() as f64 / 1_000.0;
+        let whole = us as u64;
+        self.rest_us.set(us - whole as f64);
+        at + Tick(whole)
+    }
+
+    /// The same where nothing glides: from event to event.
+    fn next_still(&self, at: Tick, passed_ms: f64) -> Tick {
+        let waited_ms = self.still_ms.get() + passed_ms;
+        if waited_ms < STILL_MS {
+            self.still_ms.set(waited_ms);
+            return at;
+        }
+        self.still_ms.set(0.0);
+        // At the run's own speed no event is left out; only who wants it faster sees fewer.
+        let ahead = if self.speed() > own_speed(self.end()) { self.speed() * STILL_MS as u64 / 1_000 } else { 0 };
+        let reached = self.stop_before(at + Tick(ahead + 1)).filter(|stop| *stop > at);
+        reached.or_else(|| self.stop_after(at)).unwrap_or(self.end())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::viz::test_trace::{ms, small_run};
+
+    fn clock(at: Tick) -> Clock {
+        let clock = Clock::default();
+        clock.films.borrow_mut().push(small_run().film());
+        clock.at.set(at);
+        clock
+    }
+
+    #[test]
+    fn no_time_is_lost_between_frames() {
+        let clock = clock(Tick::ZERO);
+        clock.speed.set(Some(100));
+        let end = (0..600).fold(Tick::ZERO, |at, _| clock.next(at, 1_000.0 / 60.0));
+        assert!((995..=1_000).contains(&end.0), "{end:?} after ten seconds of 100 µs each");
+    }
+
+    #[test]
+    fn where_nothing_glides_it_goes_from_event_to_event() {
+        let clock = clock(Tick::ZERO);
+        let mut at = Tick::ZERO;
+        let mut stops = Vec::new();
+        for _ in 0..200 {
+            let next = clock.next_still(at, 100.0);
+            if next != at {
+                stops.push(next);
+            }
+            at = next;
+        }
+        assert_eq!(stops, [1, 2, 3, 4, 5, 7, 8, 9, 10, 11, 12].map(ms));
+    }
+}

@@ -1,0 +1,78 @@
+//! A run without a cluster, for the timeline: what happened when, in sentences.
+
+use std::rc::Rc;
+
+use faultline_model::history::Operation;
+use faultline_model::ids::MessageId;
+use faultline_model::step::Step;
+use faultline_model::tick::Tick;
+use faultline_model::trace::{Event, EventKind, Journey, Recording};
+
+use super::trace_index::Film;
+
+struct Diary {
+    events: Vec<Event>,
+    sentences: Vec<String>,
+    fingerprint: String,
+    end: Tick,
+}
+
+/// Makes a run ready for the playhead, which stops at each of these times. Those without a sentence have no line. They
+/// come in their order.
+pub fn film(stops: Vec<(Tick, String)>, fingerprint: String, end: Tick) -> Rc<Film> {
+    let noted = |note: usize| EventKind::Noted { replica: 0, note: note as u32 };
+    let events = stops.iter().enumerate().map(|(at, stop)| Event { at: stop.0, what: noted(at) }).collect();
+    let sentences = stops.into_iter().map(|(_, sentence)| sentence).collect();
+    Film::of(Rc::new(Diary { events, sentences, fingerprint, end }))
+}
+
+impl Recording for Diary {
+    fn events(&self) -> &[Event] {
+        &self.events
+    }
+
+    fn journeys(&self) -> &[Journey] {
+        &[]
+    }
+
+    fn operations(&self) -> &[Operation] {
+        &[]
+    }
+
+    fn steps(&self) -> &[Step] {
+        &[]
+    }
+
+    fn n_replicas(&self) -> u8 {
+        0
+    }
+
+    fn n_clients(&self) -> u8 {
+        0
+    }
+
+    fn end(&self) -> Tick {
+        self.end
+    }
+
+    fn is_cut_short(&self) -> bool {
+        false
+    }
+
+    fn label(&self, _: MessageId) -> String {
+        String::new()
+    }
+
+    fn sentence(&self, event: &Event) -> String {
+        let EventKind::Noted { note, .. } = event.what else { return String::new() };
+        self.sentences.get(note as usize).cloned().unwrap_or_default()
+    }
+
+    fn fingerprint(&self) -> String {
+        self.fingerprint.clone()
+    }
+
+    fn is_told(&self, event: &Event) -> bool {
+        !self.sentence(event).is_empty()
+    }
+}

@@ -1,0 +1,60 @@
+//! A drawing over time that is seen as far as the playhead has come.
+
+use faultline_model::tick::Tick;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::Playhead;
+
+/// Room above and below the frame for lines that are as wide as they are.
+pub const MARGIN: i32 = 10;
+
+/// Where a time stands between two places.
+pub fn x_of(at: Tick, end: Tick, [left, right]: [i32; 2]) -> i32 {
+    left + (u64::from((right - left) as u32) * at.0 / end.0.max(1)) as i32
+}
+
+/// The drawing up to the playhead, and the line where that stands. The frame is left, right, top and bottom.
+pub fn reached(
+    playhead: Option<&Playhead>,
+    [at, end]: [Tick; 2],
+    [left, right, top, bottom]: [i32; 4],
+    drawn: Html,
+) -> [Html; 2] {
+    let [part, line] = [(); 2].map(|()| NodeRef::default());
+    if let Some(playhead) = playhead {
+        let (part, line) = (part.clone(), line.clone());
+        playhead.watch(move |at, _| {
+            let x = x_of(at, end, [left, right]);
+            set(&part, "width", &(x - left).max(1).to_string());
+            set(&line, "transform", &moved(x, 0));
+        });
+    }
+    let x = x_of(at, end, [left, right]);
+    let (width, height) = ((x - left).max(1), bottom - top + 3 * MARGIN);
+    let view = format!("{left} {} {} {height}", top - MARGIN, right - left);
+    [
+        html! {
+            <svg ref={part} x={left.to_string()} y={(top - MARGIN).to_string()} width={width.to_string()}
+                height={height.to_string()} viewBox={view} preserveAspectRatio="xMinYMin slice">
+                { drawn }
+            </svg>
+        },
+        html! {
+            <path ref={line} class="playhead" transform={moved(x, 0)} d={format!("M0 {}V{}", top - MARGIN, bottom + MARGIN)} />
+        },
+    ]
+}
+
+/// The value of `transform` that moves something to a place.
+pub fn moved(x: i32, y: i32) -> String {
+    format!("translate({x} {y})")
+}
+
+/// Changes an attribute of what has been drawn.
+pub fn set(node: &NodeRef, name: &str, value: &str) {
+    if let Some(element) = node.cast::<Element>() {
+        // Fails for names that no attribute can have, and these are ours.
+        let _ = element.set_attribute(name, value);
+    }
+}

@@ -1,0 +1,44 @@
+//! How fast a run plays: its own speed, and the speeds to choose from.
+
+use faultline_model::tick::Tick;
+
+/// How long a run lasts at its own speed, in seconds.
+const SECONDS: u64 = 8;
+
+/// Speeds to choose from, in microseconds a second: 1, 2 and 5 of each power of ten, around the run's own.
+pub fn speeds(end: Tick) -> Vec<u64> {
+    let own = own_speed(end);
+    ladder().filter(|speed| *speed * 10 >= own && *speed <= own * 5).collect()
+}
+
+/// The speed at which a run lasts some [`SECONDS`].
+pub fn own_speed(end: Tick) -> u64 {
+    ladder().find(|speed| speed * SECONDS >= end.0).unwrap_or(SPEED_MAX)
+}
+
+const SPEED_MAX: u64 = 1_000_000_000_000;
+
+fn ladder() -> impl Iterator<Item = u64> {
+    (1..12).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power))).chain([SPEED_MAX])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::viz::test_trace::ms;
+
+    #[test]
+    fn a_run_lasts_some_eight_seconds_at_its_own_speed() {
+        for end_us in [100, 12_000, 83_000, 1_000_000, 60_000_000, 30 * Tick::DAY.0] {
+            let speed = own_speed(Tick(end_us));
+            let seconds = end_us as f64 / speed as f64;
+            assert!(speed == 10 || (3.1..=8.0).contains(&seconds), "{end_us} µs last {seconds} s");
+            assert!(speeds(Tick(end_us)).contains(&speed));
+        }
+    }
+
+    #[test]
+    fn speeds_to_choose_from_are_round_and_few() {
+        assert_eq!(speeds(ms(80)), [1_000, 2_000, 5_000, 10_000, 20_000, 50_000]);
+    }
+}

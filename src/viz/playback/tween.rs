@@ -1,0 +1,86 @@
+//! Letting the time of a picture pass, frame by frame. Where motion is unwelcome it jumps to its end.
+
+use std::rc::Rc;
+
+use faultline_model::tick::Tick;
+use gloo::render::{AnimationFrame, request_animation_frame};
+use yew::prelude::*;
+
+use crate::platform::browser;
+
+/// How many microseconds of a run pass in a millisecond: 60 ms are three seconds.
+const SPEED: f64 = 20.0;
+/// The longest time between two frames that counts, in milliseconds: a hidden page does not run ahead.
+const FRAME_MS_MAX: f64 = 100.0;
+
+/// How many seconds a short run takes, whatever its length.
+const BRIEF_S: f64 = 5.0;
+
+/// Where the playing ends, how fast it goes, and the how manieth playing it is.
+type Target = (Tick, f64, u32);
+
+/// A time that can be played.
+#[derive(Clone)]
+pub struct Time {
+    pub at: Tick,
+    target: UseStateHandle<Option<Target>>,
+    at_handle: UseStateHandle<Tick>,
+}
+
+impl Time {
+    /// Lets the time pass from here to there.
+    pub fn play(&self, from: Tick, to: Tick) {
+        self.play_at(SPEED, from, to);
+    }
+
+    /// The same within a few seconds, however much time that is.
+    pub fn play_briefly(&self, from: Tick, to: Tick) {
+        self.play_at((to.0.saturating_sub(from.0) as f64 / BRIEF_S / 1_000.0).max(1.0), from, to);
+    }
+
+    fn play_at(&self, speed: f64, from: Tick, to: Tick) {
+        let n_plays = self.target.map_or(0, |(_, _, n)| n) + 1;
+        self.at_handle.set(if browser::wants_no_motion() { to } else { from });
+        self.target.set(Some((to, speed, n_plays)));
+    }
+
+    /// Whether it passes.
+    pub fn is_playing(&self) -> bool {
+        self.target.is_some_and(|(to, _, _)| self.at < to)
+    }
+
+    /// Stands at a time.
+    pub fn stand(&self, at: Tick) {
+        self.target.set(None);
+        self.at_handle.set(at);
+    }
+}
+
+/// A time that stands at first.
+#[hook]
+pub fn use_time(at: Tick) -> Time {
+    let at = use_state(|| at);
+    let target = use_state(|| None);
+    let frame = use_mut_ref(|| None::<AnimationFrame>);
+    let last_ms = use_mut_ref(|| None::<f64>);
+    {
+        let (at, target) = (at.clone(), target.clone());
+        use_effect_with((*at, *target), move |(now, goal)| {
+            let (now, goal) = (*now, *goal);
+            let next = goal.filter(|(to, _, _)| now < *to).map(|(to, speed, _)| {
+                let last_ms = Rc::clone(&last_ms);
+                request_animation_frame(move |ms| {
+                    let passed =
+                        last_ms.borrow_mut().replace(ms).map_or(0.0, |last| (ms - last).clamp(0.0, FRAME_MS_MAX));
+                    // A first frame has no length; one microsecond asks for the next.
+                    at.set((now + Tick(1 + (passed * speed) as u64)).min(to));
+                })
+            });
+            if next.is_none() {
+                *last_ms.borrow_mut() = None;
+            }
+            *frame.borrow_mut() = next;
+        });
+    }
+    Time { at: *at, target, at_handle: at }
+}

@@ -1,0 +1,133 @@
+//! What pictures have in common that show a row for each place of a crash: machines, the crash, and what was promised.
+//!
+//! All places and sizes are whole numbers, in the picture's own units. Texts, machines and squares are for other
+//! drawings too.
+
+use yew::prelude::*;
+
+use super::strings;
+use crate::ui::widgets::changing;
+
+/// A text in letters of that size.
+pub fn text(class: &'static str, [x, y]: [i32; 2], size: i32, content: impl Into<AttrValue>) -> Html {
+    let [x, y, size] = [x, y, size].map(|n| n.to_string());
+    html! { <text {class} {x} {y} font-size={size}>{ content.into() }</text> }
+}
+
+/// A text in letters as large as the style sheet says.
+pub fn label(class: &'static str, [x, y]: [i32; 2], content: impl Into<AttrValue>) -> Html {
+    html! { <text {class} x={x.to_string()} y={y.to_string()}>{ content.into() }</text> }
+}
+
+/// Squares of a size by their upper left corners, as one path.
+pub fn squares(corners: &mut dyn Iterator<Item = [i32; 2]>, size: i32) -> String {
+    corners.map(|[x, y]| format!("M{x} {y}h{size}v{size}h-{size}z")).collect()
+}
+
+/// The case of a machine around a place. It stands in a group of the class `server`.
+pub fn machine(middle: [i32; 2], size: [i32; 2]) -> Html {
+    machine_of_lines(middle, size, 3)
+}
+
+/// The same, whose lines cross at the corners and end so far behind them.
+pub fn machine_of_lines([x, y]: [i32; 2], [width, height]: [i32; 2], over: i32) -> Html {
+    let (left, right, top, bottom) = (x - width / 2, x + width / 2, y - height / 2, y + height / 2);
+    let thin = format!("M{} {top}H{}M{left} {}V{}", left - over, right + over, top - over, bottom + over);
+    let thick = format!("M{} {bottom}H{}M{right} {}V{}", left - over, right + over, top - over, bottom + over);
+    html! {
+        <>
+            <rect class="fill" x={left.to_string()} y={top.to_string()} width={width.to_string()}
+                height={height.to_string()} />
+            <path d={thin} />
+            <path class="thick" d={thick} />
+        </>
+    }
+}
+
+/// A crash at a place of a machine that ends at `right`: the jagged line, and all behind it hatched.
+pub fn tear([x, y]: [i32; 2], [right, height]: [i32; 2]) -> Html {
+    const GAP: i32 = 7;
+    let (half, wide) = (height / 2, height / 12);
+    let line = |from: i32| {
+        let (start, end) = (from.max(x), (from + height).min(right));
+        format!("M{start} {}L{end} {}", y + half - (start - from), y + half - (end - from))
+    };
+    let hatched: String = (x - height + GAP..right).step_by(GAP as usize).map(line).collect();
+    let jagged = format!(
+        "M{} {}L{} {} {} {} {} {}",
+        x + wide / 2,
+        y - half - wide,
+        x - wide,
+        y - half / 5,
+        x + wide,
+        y + half / 5,
+        x - wide / 2,
+        y + half + wide
+    );
+    html! {
+        <>
+            <path class="hatched" d={hatched} />
+            <g class={if height < 60 { "crack small" } else { "crack" }}><path class="gap" d={jagged.clone()} /><path d={jagged} /></g>
+        </>
+    }
+}
+
+/// Hears which row was chosen, and which one is.
+pub struct Rows {
+    pub chosen: Option<usize>,
+    pub on_choose: Callback<usize>,
+}
+
+/// The row of that number, which can be pressed if somebody listens. `title_text` is its line, and `reach` the
+/// place and the size of what can be pressed.
+pub fn pressable(at: usize, rows: Option<&Rows>, title_text: String, reach: [[i32; 2]; 2], parts: Html) -> Html {
+    let chosen = rows.map(|rows| (rows.chosen == Some(at)).to_string());
+    let choose = |rows: &Rows| {
+        let on_choose = rows.on_choose.clone();
+        move || on_choose.emit(at)
+    };
+    let onclick = rows.map(choose).map(|choose| Callback::from(move |_: MouseEvent| choose()));
+    let onkeydown = rows.map(choose).map(|choose| {
+        Callback::from(move |event: KeyboardEvent| {
+            if matches!(event.key().as_str(), "Enter" | " ") {
+                event.prevent_default();
+                choose();
+            }
+        })
+    });
+    let [[x, y], [width, height]] = reach.map(|pair| pair.map(|n| n.to_string()));
+    html! {
+        <g key={at} class={format!("crash-row row{at}")} role={rows.map(|_| "button")} tabindex={rows.map(|_| "0")}
+            aria-pressed={chosen} {onclick} {onkeydown}>
+            { rows.map(|_| html! { <title>{ title_text }</title> }).unwrap_or_default() }
+            <rect class="reach" {x} {y} {width} {height} rx="6" />
+            { parts }
+        </g>
+    }
+}
+
+/// Promises in a line that unfolds, each with the row that breaks it, if one does.
+pub fn promises<const N: usize>(all: [(&'static str, Option<String>); N]) -> Html {
+    const KEPT: &str = "Kept, wherever the crash is.";
+    let look = |is_broken: bool| if is_broken { ("broken", "✗") } else { ("holds", "✓") };
+    let n_broken = all.iter().filter(|(_, broken)| broken.is_some()).count();
+    let (class, sign) = look(n_broken > 0);
+    let line = if n_broken > 0 { strings::some_broken(n_broken) } else { strings::all_kept(N) };
+    let promise = |(name, broken): (&'static str, Option<String>)| {
+        let (class, sign) = look(broken.is_some());
+        html! {
+            <li key={name} {class}>
+                <span class="sign" aria-hidden="true">{ sign }</span>
+                <div><strong>{ name }</strong><p>{ changing(broken.unwrap_or_else(|| KEPT.to_owned())) }</p></div>
+            </li>
+        }
+    };
+    html! {
+        <details class={classes!("promises-line", class)}>
+            <summary>
+                <span class="sign" aria-hidden="true">{ sign }</span><span role="status">{ changing(line) }</span>
+            </summary>
+            <ul class="verdicts">{ for all.into_iter().map(promise) }</ul>
+        </details>
+    }
+}

@@ -1,0 +1,173 @@
+//! Requests that wait for servers, drawn at a moment, with Ana, who says what that means for her.
+
+pub mod layout;
+
+use faultline_model::queueing::{QueueOutcome, Setup};
+use faultline_model::tick::Tick;
+use yew::prelude::*;
+
+use super::avatar::{Mood, face};
+use super::queue::layout::{Card, PictureVm, Server, picture};
+use crate::ui::format::fixed;
+
+const A_REQUEST: &str = "is one request";
+const ERRORS: &str = "answers with errors";
+
+/// What is drawn.
+pub struct Queue<'a> {
+    pub setup: &'a Setup,
+    pub outcome: &'a QueueOutcome,
+    /// How long after counting began.
+    pub at: Tick,
+    /// Requests that have taken longer are marked.
+    pub promise: Tick,
+    pub mood: Mood,
+    /// What Ana says, in two lines.
+    pub says: (String, &'static str),
+    /// What the run comes to, in a sentence.
+    pub description: String,
+    pub is_narrow: bool,
+}
+
+/// The picture.
+pub fn queue(of: &Queue) -> Html {
+    let vm = picture(of.setup, of.outcome, of.at, of.promise, of.is_narrow);
+    let (width, height) = vm.layout.size;
+    html! {
+        <svg class="people-picture queue-picture" viewBox={format!("0 0 {width} {height}")} role="img"
+            aria-label={label(of, &vm)}>
+            { cables(&vm) }
+            { servers(of.setup, &vm) }
+            <g>{ for vm.cards.iter().enumerate().map(card) }</g>
+            { numbers(&vm) }
+            { key(&vm, of.promise) }
+            { ana(of) }
+        </svg>
+    }
+}
+
+/// The picture as a sentence.
+fn label(of: &Queue, vm: &PictureVm) -> String {
+    let n = of.setup.n_queues * of.setup.n_servers;
+    let waiting = if vm.n_waiting == 1 { "1 request is" } else { "requests are" };
+    let number = if vm.n_waiting == 1 { String::new() } else { format!("{} ", vm.n_waiting) };
+    format!("{} of {n} servers busy, {number}{waiting} waiting. {}", vm.n_served, of.description)
+}
+
+fn card((at, card): (usize, &Card)) -> Html {
+    let Card { x, y, size, is_late } = *card;
+    let [x, y] = [x, y].map(|middle| fixed(middle - size / 2.0, 1));
+    let size = fixed(size, 1);
+    html! {
+        <rect key={at} class={if is_late { "ask late" } else { "ask" }} {x} {y} width={size.clone()} height={size} rx="2" />
+    }
+}
+
+fn cables(vm: &PictureVm) -> Html {
+    let (left, right) = vm.layout.cable();
+    let lanes: String = vm.lanes.iter().map(|y| format!("M{left} {}H{right}", fixed(*y, 1))).collect();
+    let ends = vm.lanes.first().zip(vm.lanes.last());
+    let trunk = ends.map(|(first, last)| format!("M{left} {}V{}", fixed(*first, 1), fixed(*last, 1)));
+    let (x, y) = if vm.layout.is_narrow { (42, 92) } else { (150, 146) };
+    let middle = (vm.lanes.first().unwrap_or(&0.0) + vm.lanes.last().unwrap_or(&0.0)) / 2.0;
+    // On a phone the cable comes from above, otherwise from the left.
+    let from = match vm.layout.is_narrow {
+        true => format!("M{x} {y}V108H{left}V{}", fixed(middle, 1)),
+        false => format!("M{x} {y}H{left}"),
+    };
+    html! { <path class="cable" d={format!("{from}{}{lanes}", trunk.unwrap_or_default())} /> }
+}
+
+/// The servers: their lines are two strokes for all of them.
+fn servers(setup: &Setup, vm: &PictureVm) -> Html {
+    let (mut thin, mut thick) = (String::new(), String::new());
+    for Server { x, y, width, height, .. } in &vm.servers {
+        let over = if *height > 40.0 { 4.0 } else { 0.0 };
+        let [left, top, right, bottom] = [*x, *y, x + width, y + height].map(|at| fixed(at, 1));
+        let [before, above, after, below] =
+            [x - over, y - over, x + width + over, y + height + over].map(|at| fixed(at, 1));
+        thin += &format!("M{before} {top}H{after}M{left} {above}V{below}");
+        thick += &format!("M{before} {bottom}H{after}M{right} {above}V{below}");
+    }
+    let fill = |(at, server): (usize, &Server)| {
+        let [x, y, width, height] = [server.x, server.y, server.width, server.height].map(|at| fixed(at, 1));
+        html! { <rect key={at} class="fill" {x} {y} {width} {height} /> }
+    };
+    html! {
+        <g class={if vm.servers.len() > 20 { "server many" } else { "server" }}>
+            { for vm.servers.iter().enumerate().map(fill) }
+            <path class="thin" d={thin} />
+            <path class="thick" d={thick} />
+            { trouble(setup, vm) }
+        </g>
+    }
+}
+
+/// What is wrong with the first server: written into it, or before it where it never has a queue.
+fn trouble(setup: &Setup, vm: &PictureVm) -> Html {
+    let Some(first) = vm.servers.first().filter(|_| setup.is_failing || setup.slowness > 1) else {
+        return Html::default();
+    };
+    let (class, x, text) = match setup.is_failing {
+        true => ("before more", first.x - 8.0, ERRORS.to_owned()),
+        false => ("start more", first.x + 5.0, format!("{}×", setup.slowness)),
+    };
+    let y = fixed(vm.lanes.first().unwrap_or(&0.0) + 5.0, 1);
+    html! { <text {class} x={fixed(x, 1)} {y} font-size="14">{ text }</text> }
+}
+
+/// How many there are that have no room.
+fn numbers(vm: &PictureVm) -> Html {
+    let x = fixed(vm.layout.cable().0 + 4.0, 1);
+    let more = |(at, (y, n)): (usize, &(f64, usize))| {
+        html! { <text key={at} class="start more" x={x.clone()} y={fixed(y + 5.0, 1)} font-size="14">{ format!("+ {n}") }</text> }
+    };
+    html! { <g>{ for vm.more.iter().enumerate().map(more) }</g> }
+}
+
+/// What a card means. Late ones are explained once there are any.
+fn key(vm: &PictureVm, promise: Tick) -> Html {
+    let (x, y, size) = if vm.layout.is_narrow { (92.0, 92.0, 13.0) } else { (216.0, 18.0, 18.0) };
+    let has_late = vm.cards.iter().any(|card| card.is_late);
+    let text_x = fixed(x + size, 0);
+    html! {
+        <g>
+            { card((0, &Card { x, y, size, is_late: has_late })) }
+            <text class="start soft" x={text_x} y={fixed(y + 5.0, 0)} font-size="15">
+                { if has_late { format!("has taken more than {promise}") } else { A_REQUEST.to_owned() } }
+            </text>
+        </g>
+    }
+}
+
+/// Ana, who stands for all who ask.
+fn ana(of: &Queue) -> Html {
+    let Queue { mood, is_narrow, .. } = *of;
+    let (text, below) = &of.says;
+    let ((x, y), scale) = if is_narrow { ((42, 46), "0.8") } else { ((90, 166), "1.1") };
+    let port = if is_narrow { (42, 92) } else { (150, 146) };
+    let (bubble, tail, text_at, below_at) = match is_narrow {
+        true => ((88, 12, 204, 46), "M89 28L76 36L89 42", (190, 34), (190, 51)),
+        false => ((12, 22, 156, 72), "M79 93L90 109L101 93", (90, 54), (90, 80)),
+    };
+    html! {
+        <g class={classes!("person", "ana", mood.class())}>
+            <g transform={format!("translate({x} {y}) scale({scale})")}>{ face(0, mood) }</g>
+            <g class={classes!("bubble", mood.class())}>
+                <rect x={bubble.0.to_string()} y={bubble.1.to_string()} width={bubble.2.to_string()}
+                    height={bubble.3.to_string()} rx="7" />
+                <path d={tail} />
+                <text x={text_at.0.to_string()} y={text_at.1.to_string()} font-size={if is_narrow { "18" } else { "25" }}>
+                    { text.clone() }
+                </text>
+                <text x={below_at.0.to_string()} y={below_at.1.to_string()} font-size={if is_narrow { "13" } else { "16" }}>
+                    { *below }
+                </text>
+            </g>
+            if !is_narrow {
+                <text x="90" y="242" font-size="20">{ "Ana" }</text>
+            }
+            <circle class="port" cx={port.0.to_string()} cy={port.1.to_string()} r="5" />
+        </g>
+    }
+}

@@ -9,12 +9,12 @@ use faultline::platform::query;
 use faultline::platform::route::{GIVEN_RUN, Route};
 use faultline_model::checks::one_leader;
 use faultline_model::job;
-use faultline_model::recorded::{BadRecord, Recorded};
-use faultline_model::step::write_steps;
+use faultline_model::run_file::{BadRecord, Recorded};
+use faultline_model::scenario::write_steps;
 use faultline_model::trace::Recording;
 use faultline_script::Scripted;
-use faultline_script::hunt::{How, Hunt};
-use faultline_script::ladder::{LADDER, named};
+use faultline_script::challenges::{LADDER, named};
+use faultline_script::search::{How, Hunt};
 
 use super::serve::Page;
 

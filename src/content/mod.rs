@@ -12,7 +12,7 @@ mod user_topics;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-pub use faultline_content::words::{
+pub use faultline_content::types::{
     Asked, Block, Card, Distractor, Doubt, Draw, Evidence, Figure, FigureControl, Inline, Kind, Line, Misconception,
     Numeric, Predict, Target, Term, Texts, Tolerance, Unit, plain, quoted,
 };

@@ -8,8 +8,8 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use faultline_model::placement::key_import::{BadRow, Format, ImportedKeys, Reader};
 use faultline_model::placement::keys::BYTES_MAX;
-use faultline_model::placement::own::{BadRow, Format, ImportedKeys, Reader};
 use web_sys::{Blob, HtmlInputElement, HtmlTextAreaElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;

@@ -5,7 +5,7 @@
 
 use std::fmt::Write;
 
-use faultline_model::alarm::{PERIOD, RULES, Rule, Settings};
+use faultline_model::alerting::{PERIOD, RULES, Rule, Settings};
 use faultline_model::tick::Tick;
 
 use crate::viz::chart::axis::label;

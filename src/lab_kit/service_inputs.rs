@@ -6,7 +6,7 @@
 //!
 //! Links may say `load`, `servers`, `work` and `timeout` in each of these labs ([`rename`]).
 
-use faultline_model::maths::service::Service;
+use faultline_model::maths::capacity::Service;
 use faultline_model::tick::Tick;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;

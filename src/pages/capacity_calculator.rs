@@ -4,9 +4,9 @@
 use std::fmt;
 
 use faultline_model::job;
-use faultline_model::maths::service::{BUDGET_PERCENT, ERRORS_PPM, SERVERS_MAX, Service, down_for};
+use faultline_model::maths::capacity::{BUDGET_PERCENT, ERRORS_PPM, SERVERS_MAX, Service, down_for};
 use faultline_model::maths::storm::{self, Closed};
-use faultline_model::requests::ServiceJob;
+use faultline_model::retry_storm::ServiceJob;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 

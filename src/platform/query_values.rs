@@ -2,7 +2,7 @@
 
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::latency::Latency;
-use faultline_model::step::{BadStep, Step, parse_steps, write_steps};
+use faultline_model::scenario::{BadStep, Step, parse_steps, write_steps};
 use faultline_model::tick::{Tick, parse_duration};
 
 use crate::platform::query::{Fields, shortened};
@@ -175,7 +175,7 @@ pub fn millionths(percent: Decimal) -> u32 {
 /// How many clients the steps need, and at least so many.
 pub fn n_clients(steps: &[Step], at_least: u8) -> u8 {
     use faultline_model::ids::{CLIENTS_MAX, Endpoint};
-    use faultline_model::step::{Action, Links, Wait};
+    use faultline_model::scenario::{Action, Links, Wait};
     let of_links = |links: &Links| {
         let mut most = 0;
         faultline_model::network::each(links, &mut |from, to| {

@@ -25,7 +25,7 @@
 //!
 //! Left out: topics that the texts mention. Their pages are other packages.
 
-use faultline_script::ladder::{Challenge, LADDER};
+use faultline_script::challenges::{Challenge, LADDER};
 
 use crate::content::{self, Kind, Pack, Topic};
 use crate::platform::route::Route;

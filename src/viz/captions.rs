@@ -2,7 +2,7 @@
 //! the notation of links, `c0 write x=3: done`, so that a step can be copied from it.
 
 use faultline_model::ids::{Endpoint, MessageId};
-use faultline_model::step::{Action, Links, Wait, ms};
+use faultline_model::scenario::{Action, Links, Wait, ms};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{Event, EventKind, Fate, Recording};
 

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::step::ms;
+use faultline_model::scenario::ms;
 use faultline_model::tick::Tick;
 use web_sys::HtmlElement;
 use yew::prelude::*;

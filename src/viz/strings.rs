@@ -3,7 +3,7 @@
 use faultline_model::history::{Operation, Outcome};
 use faultline_model::ids::{Endpoint, MessageId};
 use faultline_model::placement::ring::letters;
-use faultline_model::step::{BadStep, ms};
+use faultline_model::scenario::{BadStep, ms};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{Fate, Journey};
 

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_model::history::{Command, Operation, Outcome, Seen, Value};
 use faultline_model::ids::{Endpoint, MessageId, OpId, Word};
-use faultline_model::step::{Step, parse_steps};
+use faultline_model::scenario::{Step, parse_steps};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{Event, EventKind, Fate, Journey, Recording};
 

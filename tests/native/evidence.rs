@@ -10,8 +10,8 @@ use faultline::platform::query;
 use faultline::platform::route::Route;
 use faultline::ssg::render;
 use faultline::study::practice::Asked;
-use faultline_content::files::{Story, StoryStep};
-use faultline_content::words::Words;
+use faultline_content::schema::{Story, StoryStep};
+use faultline_content::types::Words;
 
 use crate::reports;
 use crate::{markup, project};

@@ -5,21 +5,21 @@
 //! lab, card or page is tested as soon as it is there. Golden files are written anew with `UPDATE_EXPECT=1 cargo test
 //! --test native`.
 
-mod content_faults;
+mod architecture;
+mod content_errors;
 mod corpus;
 mod embed;
+mod embed_options;
 mod evidence;
-mod knobs;
+mod golden_images;
 mod lab_claims;
 mod library;
 mod links;
 mod markup;
 mod pages;
 mod parity;
-mod pictures;
 mod project;
 mod reports;
 mod syllabus;
-mod tidy;
+mod term_links;
 mod verdicts;
-mod voice;

@@ -13,7 +13,7 @@ use faultline::labs;
 use faultline::platform::navigation::{Location, Root};
 use faultline::platform::route::Route;
 use faultline::ssg::{Options, render};
-use faultline_script::ladder;
+use faultline_script::challenges;
 
 use crate::markup::{self, Element};
 use crate::project::{self, TemporaryFolder};
@@ -174,7 +174,7 @@ fn is_package(file: &str) -> bool {
     }
     let name = file.strip_prefix("packages/faultline-").and_then(|name| name.strip_suffix(".zip"));
     let Some((standard, topic)) = name.map(|name| name.split_once('-').unwrap_or((name, ""))) else { return false };
-    let is_part = |name| content::topic(name).is_some_and(|topic| topic.is_open) || ladder::named(name).is_some();
+    let is_part = |name| content::topic(name).is_some_and(|topic| topic.is_open) || challenges::named(name).is_some();
     match standard {
         // All topics together, and all challenges of "Write it yourself".
         "scorm12" | "scorm2004" | "cmi5" if ["", "write"].contains(&topic) => true,

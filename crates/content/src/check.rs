@@ -6,12 +6,12 @@ use std::path::{Path, PathBuf};
 
 use toml::Spanned;
 
-use crate::files::*;
-use crate::kinds;
+use crate::card_kinds;
+use crate::diagnostic::{Problems, line_at};
 use crate::load::{Content, TopicContent};
-use crate::problem::{Problems, line_at};
-use crate::text::parse_inline;
-use crate::words::{Block, Evidence, Inline, Target};
+use crate::markdown::parse_inline;
+use crate::schema::*;
+use crate::types::{Block, Evidence, Inline, Target};
 
 /// Notes every fault that a single file cannot show.
 pub(crate) fn check(root: &Path, content: &Content, problems: &mut Problems) {
@@ -268,15 +268,15 @@ impl<'a> Checker<'a, '_> {
         }
         let mut faults = Vec::new();
         if let Some(numeric) = &card.numeric {
-            faults.extend(kinds::numeric(numeric).1);
-            faults.extend(kinds::names_in_texts(card, numeric));
+            faults.extend(card_kinds::numeric(numeric).1);
+            faults.extend(card_kinds::names_in_texts(card, numeric));
         }
         if let Some(steps) = &card.order {
             steps.iter().for_each(|step| self.text(at, step));
-            faults.extend(kinds::order(steps));
+            faults.extend(card_kinds::order(steps));
         }
         if let Some(predict) = &card.predict {
-            faults.extend(kinds::predict(predict));
+            faults.extend(card_kinds::predict(predict));
             if card.evidence.is_some() {
                 faults.push("needs no evidence: that is the run to predict".to_owned());
             }

@@ -13,8 +13,8 @@
 //! - `shows`, at least once: a line of the report that proves the caption. `with b shows …` is one for another value of
 //!   the setting.
 
-use crate::text::parse_target;
-use crate::words::{Figure, FigureControl, Inline, Target};
+use crate::markdown::parse_target;
+use crate::types::{Figure, FigureControl, Inline, Target};
 
 const EXAMPLE: &str = "such as `![Ben asks only C.](<lab:quorum?r=1> \"shows Stale reads: 0\")`";
 
@@ -93,7 +93,7 @@ fn control_of(key: &str, values: &str) -> Result<FigureControl, String> {
 #[cfg(test)]
 mod tests {
     use crate::parse_blocks;
-    use crate::words::Block;
+    use crate::types::Block;
 
     fn fault(source: &str) -> String {
         parse_blocks(source).expect_err(source).remove(0).1
@@ -113,7 +113,7 @@ mod tests {
         assert_eq!((control.key.as_str(), values), ("r", vec![("1", "1"), ("2", "two")]));
         assert_eq!(control.label, "", "the lab's own label");
         assert_eq!(figure.shows, ["c1 read x: 1"]);
-        assert_eq!(crate::words::plain(&figure.caption), "Ben asks one.");
+        assert_eq!(crate::types::plain(&figure.caption), "Ben asks one.");
     }
 
     #[test]

@@ -17,44 +17,44 @@
 
 #![warn(missing_docs)]
 
-pub mod words;
+pub mod types;
 
+#[cfg(feature = "compile")]
+mod bundles;
+#[cfg(feature = "compile")]
+mod card_kinds;
 #[cfg(feature = "compile")]
 mod check;
 #[cfg(feature = "compile")]
+mod codegen;
+#[cfg(feature = "compile")]
+mod diagnostic;
+#[cfg(feature = "compile")]
+mod exercises;
+#[cfg(feature = "compile")]
 mod figures;
 #[cfg(feature = "compile")]
-pub mod files;
-#[cfg(feature = "compile")]
-mod index;
-#[cfg(feature = "compile")]
-mod kinds;
-#[cfg(feature = "compile")]
-mod lessons;
+pub mod formulas;
 #[cfg(feature = "compile")]
 mod load;
 #[cfg(feature = "compile")]
-pub mod models;
+mod markdown;
 #[cfg(feature = "compile")]
-mod parts;
+mod output;
 #[cfg(feature = "compile")]
-mod problem;
-#[cfg(feature = "compile")]
-mod text;
-#[cfg(feature = "compile")]
-mod written;
+pub mod schema;
 
 #[cfg(feature = "compile")]
-pub use index::index;
+pub use bundles::parts;
 #[cfg(feature = "compile")]
-pub use lessons::{lessons, stories};
+pub use codegen::index;
+#[cfg(feature = "compile")]
+pub use diagnostic::{Problem, Problems};
+#[cfg(feature = "compile")]
+pub use exercises::{lessons, stories};
 #[cfg(feature = "compile")]
 pub use load::{Content, TopicContent, load};
 #[cfg(feature = "compile")]
-pub use parts::parts;
+pub use markdown::{parse_blocks, parse_inline};
 #[cfg(feature = "compile")]
-pub use problem::{Problem, Problems};
-#[cfg(feature = "compile")]
-pub use text::{parse_blocks, parse_inline};
-#[cfg(feature = "compile")]
-pub use written::write;
+pub use output::write;

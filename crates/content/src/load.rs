@@ -5,12 +5,12 @@ use std::path::{Path, PathBuf};
 
 use serde::de::DeserializeOwned;
 
+use crate::card_kinds;
 use crate::check;
-use crate::files::*;
-use crate::kinds;
-use crate::problem::{Problem, Problems, line_at};
-use crate::text::{parse_blocks, parse_inline};
-use crate::words::{self, Block, Evidence, Inline, Kind, TopicWords, Words};
+use crate::diagnostic::{Problem, Problems, line_at};
+use crate::markdown::{parse_blocks, parse_inline};
+use crate::schema::*;
+use crate::types::{self, Block, Evidence, Inline, Kind, TopicWords, Words};
 
 /// Everything that the authors wrote, checked.
 #[derive(Debug, Default)]
@@ -81,8 +81,8 @@ impl Content {
     }
 }
 
-fn term_words(term: &Term) -> words::Term {
-    words::Term {
+fn term_words(term: &Term) -> types::Term {
+    types::Term {
         id: term.id.get_ref().clone(),
         title: term.title.clone(),
         definition: text(&term.definition),
@@ -93,12 +93,12 @@ fn term_words(term: &Term) -> words::Term {
     }
 }
 
-fn found_words(entry: &FoundBy) -> words::Line {
-    words::Line { id: entry.id.get_ref().clone(), text: entry.finds.join(" ") }
+fn found_words(entry: &FoundBy) -> types::Line {
+    types::Line { id: entry.id.get_ref().clone(), text: entry.finds.join(" ") }
 }
 
-fn asked_words(asked: &AskedTonight) -> words::Asked {
-    words::Asked {
+fn asked_words(asked: &AskedTonight) -> types::Asked {
+    types::Asked {
         name: asked.name.clone(),
         asks: asked.asks.clone(),
         say: text(&asked.say),
@@ -107,16 +107,16 @@ fn asked_words(asked: &AskedTonight) -> words::Asked {
     }
 }
 
-fn misconception_words(misconception: &Misconception) -> words::Misconception {
-    words::Misconception {
+fn misconception_words(misconception: &Misconception) -> types::Misconception {
+    types::Misconception {
         id: misconception.id.get_ref().clone(),
         name: misconception.name.clone(),
         explanation: text(&misconception.explanation),
     }
 }
 
-fn doubt_words(doubt: &Doubt) -> words::Doubt {
-    words::Doubt {
+fn doubt_words(doubt: &Doubt) -> types::Doubt {
+    types::Doubt {
         id: doubt.id.get_ref().clone(),
         topic: doubt.topic.clone(),
         source: doubt.source.clone(),
@@ -126,14 +126,14 @@ fn doubt_words(doubt: &Doubt) -> words::Doubt {
     }
 }
 
-fn card_words(card: &Card) -> words::Card {
-    let distractor = |distractor: &Distractor| words::Distractor {
+fn card_words(card: &Card) -> types::Card {
+    let distractor = |distractor: &Distractor| types::Distractor {
         text: text(&distractor.text),
         misconception: distractor.misconception.clone().unwrap_or_default(),
         because: distractor.wrong_because.as_deref().map(text).unwrap_or_default(),
         refuted: distractor.refuted.as_ref().map(|run| run.evidence(card.evidence.as_ref())),
     };
-    let mut found = words::Card {
+    let mut found = types::Card {
         id: card.id.get_ref().clone(),
         syllabus: card.syllabus.clone(),
         kind: if card.distractors.is_empty() { Kind::Recall } else { Kind::Choice },
@@ -144,7 +144,7 @@ fn card_words(card: &Card) -> words::Card {
         evidence: card.evidence.clone(),
     };
     if let Some(numeric) = &card.numeric {
-        found.kind = Kind::Numeric(kinds::numeric(numeric).0);
+        found.kind = Kind::Numeric(card_kinds::numeric(numeric).0);
     }
     if let Some(steps) = &card.order {
         found.answer = text(&steps.join("; "));
@@ -157,12 +157,12 @@ fn card_words(card: &Card) -> words::Card {
 }
 
 /// The first choice is what happens: the answer, and its line the evidence.
-fn predict_words(predict: &Predict, card: &mut words::Card) {
+fn predict_words(predict: &Predict, card: &mut types::Card) {
     let (lab, scenario) = (predict.lab.clone(), predict.scenario.clone());
     let lines: Vec<String> = predict.choices.iter().map(|choice| choice.shows.clone()).collect();
     let mut choices = predict.choices.iter();
     card.answer = choices.next().map(|choice| text(&choice.text)).unwrap_or_default();
-    let wrong = choices.map(|choice| words::Distractor {
+    let wrong = choices.map(|choice| types::Distractor {
         text: text(&choice.text),
         misconception: choice.misconception.clone().unwrap_or_default(),
         because: choice.wrong_because.as_deref().map(text).unwrap_or_default(),
@@ -176,7 +176,7 @@ fn predict_words(predict: &Predict, card: &mut words::Card) {
         shows: shows.to_vec(),
         never_shows: never_shows.to_vec(),
     });
-    card.kind = Kind::Predict(words::Predict { lab, scenario, shows: lines });
+    card.kind = Kind::Predict(types::Predict { lab, scenario, shows: lines });
 }
 
 /// A text that the checks have let through.

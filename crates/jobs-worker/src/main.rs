@@ -5,12 +5,12 @@
 use std::cell::RefCell;
 
 use faultline_jobs::message::{self, GO_ON, Report};
-use faultline_jobs::placing::PlacingTask;
+use faultline_jobs::placement_job::PlacingTask;
 use faultline_jobs::tasks::{RaftRuns, SearchTask};
 use faultline_jobs::{Kind, Task};
 use faultline_model::job::Job;
 use faultline_model::placement::rebalance;
-use faultline_model::protocols::consensus::Consensus;
+use faultline_model::protocols::caspaxos::Consensus;
 use faultline_model::protocols::leaderless::Leaderless;
 use faultline_model::protocols::multi_leader::MultiLeader;
 use faultline_model::protocols::raft::Raft;

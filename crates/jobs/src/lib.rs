@@ -5,7 +5,7 @@
 //! `crates/jobs-worker`, where the tests play both.
 
 pub mod message;
-pub mod placing;
+pub mod placement_job;
 pub mod pool;
 pub mod tasks;
 

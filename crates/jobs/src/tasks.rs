@@ -8,7 +8,7 @@ use faultline_model::counterexample::{Answer, Long, Question, Scope, Search};
 use faultline_model::job::Job;
 use faultline_model::placement::rebalance::{self, Fault, Plan, RebalanceOutcome};
 use faultline_model::protocol::Protocol;
-use faultline_model::protocols::consensus::Consensus;
+use faultline_model::protocols::caspaxos::Consensus;
 use faultline_model::protocols::leaderless::Leaderless;
 use faultline_model::protocols::multi_leader::MultiLeader;
 use faultline_model::protocols::raft::Raft;

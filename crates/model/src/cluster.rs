@@ -9,7 +9,7 @@ use crate::checks::{Verdict, judge_awaiting};
 use crate::history::Operation;
 use crate::protocol::Protocol;
 use crate::protocols::{leaderless::Leaderless, multi_leader::MultiLeader, raft::Raft, single_leader::SingleLeader};
-use crate::step::{Action, BadStep, Step, parse_steps};
+use crate::scenario::{Action, BadStep, Step, parse_steps};
 use crate::world::{Run, Setup};
 
 /// A protocol that knows how many replicas it has.

@@ -39,7 +39,7 @@ use crate::history::{Command, Operation, Outcome, Value};
 use crate::ids::OpId;
 use crate::prng::{Fnv1a, stream};
 use crate::protocol::{Answer, Effect, Outbox, Protocol, Request};
-use crate::step::{Action, Ask, BadStep, Step, StepError};
+use crate::scenario::{Action, Ask, BadStep, Step, StepError};
 use crate::tick::Tick;
 use crate::trace::reply_text;
 use crate::version::VersionVector;

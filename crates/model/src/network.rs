@@ -13,7 +13,7 @@ use rand_xoshiro::rand_core::Rng;
 use crate::ids::Endpoint;
 use crate::maths::latency::{Latency, Leg};
 use crate::prng::{Stream, named};
-use crate::step::Links;
+use crate::scenario::Links;
 use crate::tick::Tick;
 
 /// What a network is like.

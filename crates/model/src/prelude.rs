@@ -5,7 +5,6 @@ pub use std::convert::Infallible as Nothing;
 pub use crate::checks::{Property, Verdict};
 pub use crate::cluster::{Cluster, SetupError};
 pub use crate::explore::{Scope, explore};
-pub use crate::faults::faults;
 pub use crate::history::{Command, Outcome, Seen, Value};
 pub use crate::ids::{OpId, Word};
 pub use crate::maths::latency::{Latency, Leg};
@@ -13,8 +12,9 @@ pub use crate::protocol::{Answer, Holding, Outbox, Protocol, Request};
 pub use crate::protocols::{
     leaderless::Leaderless, multi_leader::MultiLeader, raft::Raft, single_leader::SingleLeader,
 };
-pub use crate::recorded::Recorded;
-pub use crate::step::{Step, parse_steps, write_steps};
+pub use crate::random_faults::faults;
+pub use crate::run_file::Recorded;
+pub use crate::scenario::{Step, parse_steps, write_steps};
 pub use crate::tick::Tick;
 pub use crate::trace::Recording;
 pub use crate::version::VersionVector;

@@ -11,7 +11,7 @@ use crate::history::{Command, Operation, Outcome};
 use crate::ids::{Endpoint, MessageId, OpId};
 use crate::prng::{Fnv1a, short_name};
 use crate::protocol::{Answer, Protocol, Request};
-use crate::step::{Action, Step, ms};
+use crate::scenario::{Action, Step, ms};
 use crate::tick::Tick;
 
 /// Something that happened.

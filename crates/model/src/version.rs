@@ -113,7 +113,7 @@ impl fmt::Display for Dot {
 /// `12.5@r0`, the clock in milliseconds.
 impl fmt::Display for Stamp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}@r{}", crate::step::ms(self.clock), self.replica)
+        write!(f, "{}@r{}", crate::scenario::ms(self.clock), self.replica)
     }
 }
 

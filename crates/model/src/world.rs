@@ -18,15 +18,15 @@
 
 use std::collections::VecDeque;
 
-use crate::agenda::{Agenda, Due};
+use crate::closed_loop::{Going, Moment, Round};
+use crate::event_queue::{Agenda, Due};
 use crate::history::{Command, Operation, Outcome, Value};
 use crate::ids::{Endpoint, MessageId, OpId, Word};
-use crate::living::{Going, Moment, Round};
 use crate::maths::latency::Leg;
 use crate::network::{Network, NetworkSetup, each, luck};
 use crate::prng::Stream;
 use crate::protocol::{Answer, Effect, Effects, Holding, Origin, Outbox, Protocol, Request};
-use crate::step::{Action, Ask, Step, Wait};
+use crate::scenario::{Action, Ask, Step, Wait};
 use crate::tick::Tick;
 use crate::trace::{Event, EventKind, Fate, Journey, Payload, Trace};
 use crate::version::VersionVector;

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use biodivine_lib_bdd::{Bdd, BddPointer, BddVariable, BddVariableSet, BddVariableSetBuilder};
+use faultline_model::block_diagram::{Block, Diagram, Spec};
 use faultline_model::decimal::Decimal;
-use faultline_model::diagram::{Block, Diagram, Spec};
 use faultline_model::maths::availability::{CommonCause, ReplicasNeeded, evaluate, replicas_for_target};
-use faultline_model::maths::chance::{Chance, format_percent};
-use faultline_model::maths::rhythm::{at_repair_time, outages_per_year, reliability, same_availability};
+use faultline_model::maths::mtbf::{at_repair_time, outages_per_year, reliability, same_availability};
+use faultline_model::maths::probability::{Chance, format_percent};
 use faultline_model::tick::{Period, Tick};
 use proptest::prelude::*;
 

@@ -1,9 +1,9 @@
 //! The promises of [`faultline_model::parity`], natively; the app's browser tests check the same tables.
 
-use faultline_model::diagram::{COMPONENTS_MAX, Diagram};
-use faultline_model::parity::{CHANGES, VERSION};
-use faultline_model::parity::{EVALUATIONS, LARGE, OVER_TIME, PLACED, PLANS, RUNS, SCENARIOS, placed_fingerprint};
-use faultline_model::parity::{down_bits, fingerprint, over_time_fingerprint, plan_fingerprint, run_fingerprint};
+use faultline_model::block_diagram::{COMPONENTS_MAX, Diagram};
+use faultline_model::compat::{CHANGES, VERSION};
+use faultline_model::compat::{EVALUATIONS, LARGE, OVER_TIME, PLACED, PLANS, RUNS, SCENARIOS, placed_fingerprint};
+use faultline_model::compat::{down_bits, fingerprint, over_time_fingerprint, plan_fingerprint, run_fingerprint};
 
 #[test]
 fn every_version_after_the_first_says_what_it_changed() {
@@ -65,6 +65,6 @@ fn the_large_diagram_is_as_large_as_can_be() {
     let structure = diagram.structure();
     assert_eq!(structure.instances.len() as u64, COMPONENTS_MAX);
     let n_mentions =
-        structure.ops.iter().filter(|op| matches!(op, faultline_model::diagram::structure::Op::Instance(_)));
+        structure.ops.iter().filter(|op| matches!(op, faultline_model::block_diagram::structure::Op::Instance(_)));
     assert!(n_mentions.count() > structure.instances.len(), "some stand at several places");
 }

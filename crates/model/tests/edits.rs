@@ -1,7 +1,7 @@
 //! Edits: what each does, what it selects then, what it refuses with which words, and that the tree stays in normal
 //! form.
 
-use faultline_model::diagram::{Block, BlockKind, BlockPath, Diagram, Edit, Part, Toward};
+use faultline_model::block_diagram::{Block, BlockKind, BlockPath, Diagram, Edit, Part, Toward};
 use proptest::prelude::*;
 
 use crate::common::{self, name};

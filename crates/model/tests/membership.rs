@@ -2,14 +2,14 @@
 //! against what each detector should get wrong.
 
 use faultline_model::job;
-use faultline_model::maths::chance::Chance;
-use faultline_model::maths::interval::Mean;
+use faultline_model::maths::confidence::Mean;
 use faultline_model::maths::latency::Latency;
 use faultline_model::maths::membership::{Intervals, accused};
+use faultline_model::maths::probability::Chance;
 use faultline_model::network::NetworkSetup;
-use faultline_model::protocols::membership::crowd::{Crashes, Stages};
+use faultline_model::protocols::membership::large_cluster::{Crashes, Stages};
 use faultline_model::protocols::membership::{Beliefs, Detector, Membership, Message, State, Swim};
-use faultline_model::step::parse_steps;
+use faultline_model::scenario::parse_steps;
 use faultline_model::tick::Tick;
 use faultline_model::trace::{Payload, Trace};
 use faultline_model::world::{Setup, run};

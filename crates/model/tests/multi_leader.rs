@@ -5,7 +5,7 @@ use expect_test::expect;
 use faultline_model::checks::{Past, acked_write_lost, converged};
 use faultline_model::ids::OpId;
 use faultline_model::protocols::multi_leader::{Loss, Note, losses};
-use faultline_model::step::ms;
+use faultline_model::scenario::ms;
 use faultline_model::version::Order;
 use proptest::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The notation: what is read and written, what is refused with which words and where, and that nothing makes it panic.
 
 use expect_test::{Expect, expect};
-use faultline_model::diagram::{Diagram, Spec};
+use faultline_model::block_diagram::{Diagram, Spec};
 use proptest::prelude::*;
 
 use crate::common;

@@ -3,15 +3,15 @@
 use std::rc::Rc;
 
 use faultline_model::job::{Job, run};
-use faultline_model::maths::evenness::{cv_ppm, hashed_cv_ppm};
+use faultline_model::maths::load_skew::{cv_ppm, hashed_cv_ppm};
 use faultline_model::placement::access::{Access, READS_A_DAY, Traffic, WRITES_A_DAY, first_part, traffic};
 use faultline_model::placement::dataset::{DataKind, Dataset, generate};
+use faultline_model::placement::fan_out::{Request, touch};
+use faultline_model::placement::key_import::{ImportedKeys, Reader};
 use faultline_model::placement::keys::Keys;
 use faultline_model::placement::load::{Bytes, Data, Load, loads, skew};
-use faultline_model::placement::own::{ImportedKeys, Reader};
 use faultline_model::placement::salt::{Salting, Side, salt};
 use faultline_model::placement::strategy::{Nodes, Strategy as How, placer};
-use faultline_model::placement::touch::{Request, touch};
 use proptest::prelude::*;
 
 /// What is read of a text that comes in pieces of these sizes, over and over.

@@ -2,13 +2,13 @@
 
 use faultline_model::explore::{Faults, Scope, State, explore};
 use faultline_model::job;
-use faultline_model::maths::interval::Share;
+use faultline_model::leadership::reigns;
+use faultline_model::maths::confidence::Share;
 use faultline_model::maths::latency::Latency;
 use faultline_model::network::NetworkSetup;
 use faultline_model::protocols::raft::trials::{Trials, has_lost, steps};
 use faultline_model::protocols::raft::{Raft, Role, Rule, Rules};
-use faultline_model::reign::reigns;
-use faultline_model::step::{Action, Ask, Step, parse_steps};
+use faultline_model::scenario::{Action, Ask, Step, parse_steps};
 use faultline_model::tick::Tick;
 use faultline_model::world::{Run, Setup, run};
 

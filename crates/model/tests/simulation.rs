@@ -1,11 +1,11 @@
 //! Simulated years: that they repeat, agree with the closed form, and disturb each other in nothing.
 
 use expect_test::{Expect, expect};
-use faultline_model::diagram::Diagram;
+use faultline_model::block_diagram::Diagram;
 use faultline_model::maths::availability::{CommonCause, evaluate};
-use faultline_model::maths::chance::Chance;
-use faultline_model::maths::interval::Interval;
+use faultline_model::maths::confidence::Interval;
 use faultline_model::maths::outages::{BARS_MAX, Bars, Settings, Simulation, YEARS_MAX, simulate};
+use faultline_model::maths::probability::Chance;
 use faultline_model::tick::Tick;
 use proptest::prelude::*;
 

@@ -5,7 +5,7 @@ use faultline_model::explore::{Explored, Faults, Scope, State, explore};
 use faultline_model::history::Operation;
 use faultline_model::protocol::Protocol;
 use faultline_model::protocols::single_leader::{Entry, Failover, Reads, Replica, SingleLeader};
-use faultline_model::step::{Action, Ask, Step};
+use faultline_model::scenario::{Action, Ask, Step};
 use faultline_model::tick::Tick;
 use faultline_model::world::{Run, run};
 use proptest::collection::vec;

@@ -7,10 +7,10 @@ use faultline_model::checks::{Past, acked_write_lost};
 use faultline_model::explore::{Explorable, Faults, Scope, State, explore};
 use faultline_model::history::Operation;
 use faultline_model::protocol::Protocol;
-use faultline_model::protocols::consensus::Consensus;
+use faultline_model::protocols::caspaxos::Consensus;
 use faultline_model::protocols::leaderless::{Leaderless, Repair};
 use faultline_model::protocols::multi_leader::{Conflicts, MultiLeader, Topology};
-use faultline_model::step::{Action, Ask, Step};
+use faultline_model::scenario::{Action, Ask, Step};
 use faultline_model::tick::Tick;
 
 use crate::support::linear::is_linearizable;

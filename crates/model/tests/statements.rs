@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use expect_test::{Expect, expect};
-use faultline_model::statements::{
+use faultline_model::replication_log::{
     LINES_MAX, LogKind, ReplayOutcome, Row, STORAGE_VERSION, Script, Setting, Substitutes, Table, parse_script, run,
 };
 use proptest::prelude::*;

@@ -1,8 +1,8 @@
 //! The world around a protocol: whom clients ask, where replicas stand, and who led when.
 
 use expect_test::{Expect, expect};
-use faultline_model::reign::{Reign, reigns, without_able_leader, without_leader};
-use faultline_model::step::ms;
+use faultline_model::leadership::{Reign, reigns, without_able_leader, without_leader};
+use faultline_model::scenario::ms;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 

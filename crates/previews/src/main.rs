@@ -4,13 +4,13 @@
 //! a line each, and from the fourth line on the lab's picture, if there is one. Here it becomes a PNG of the same name.
 //! The same files give the same bytes on every machine: fonts come along and nothing is taken from the system.
 
-mod sheet;
+mod og_image;
 mod styles;
 
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-use sheet::{Page, Painter};
+use og_image::{Page, Painter};
 
 fn main() -> std::process::ExitCode {
     match run(&env::args().skip(1).collect::<Vec<_>>()) {

@@ -25,18 +25,20 @@
 //! The language is our own because those that exist weigh ten times as much in a browser, or cannot be stopped. What is
 //! left out: classes, exceptions, parts of numbers, and texts that span lines.
 
-pub mod ask;
-pub mod colour;
-pub mod fault;
-pub mod hunt;
-pub mod ladder;
+mod ast;
+pub mod challenges;
+mod deprecated;
+pub mod error;
+pub mod highlight;
+mod interpreter;
+mod lexer;
 pub mod parse;
-pub mod server;
-mod token;
+pub mod rpc;
+pub mod runtime;
+pub mod search;
 pub mod transcript;
-mod tree;
-mod turn;
 pub mod value;
 
-pub use fault::Fault;
-pub use server::{Scripted, Writers};
+pub use deprecated::*;
+pub use error::Fault;
+pub use runtime::{Scripted, Writers};

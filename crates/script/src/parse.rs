@@ -10,11 +10,11 @@
 
 use std::rc::Rc;
 
-use crate::fault::{Sound, fault, nearest};
-use crate::token::{Found, Token, tokens};
-use crate::tree::{
+use crate::ast::{
     Called, Expression, Field, Function, Kind, Method, Operator, Place, Program, Root, Statement, Verb, Word,
 };
+use crate::error::{Sound, fault, nearest};
+use crate::lexer::{Found, Token, tokens};
 
 /// How many bytes a program may have: a link carries it, and may need three letters for each.
 pub const LENGTH_MAX: usize = 5_000;

@@ -8,14 +8,14 @@ use std::str::FromStr;
 
 use faultline_model::history::Operation;
 use faultline_model::ids::{MessageId, OpId};
-use faultline_model::recorded::Recorded;
-use faultline_model::step::Step;
+use faultline_model::run_file::Recorded;
+use faultline_model::scenario::Step;
 use faultline_model::tick::Tick;
 use faultline_model::trace::{Event, Journey, Recording};
 use faultline_model::world::World;
 
-use crate::ladder::{Challenge, N_PEOPLE, N_SERVERS, Scenario, Trouble};
-use crate::server::{Scripted, Server};
+use crate::challenges::{Challenge, N_PEOPLE, N_SERVERS, Scenario, Trouble};
+use crate::runtime::{Scripted, Server};
 use crate::value::Value;
 
 /// How many lines stand on a server's card.
@@ -234,8 +234,8 @@ impl Recording for Transcript {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ladder::LADDER;
-    use faultline_model::step::parse_steps;
+    use crate::challenges::LADDER;
+    use faultline_model::scenario::parse_steps;
 
     #[test]
     fn a_run_is_the_same_after_it_was_text() {

@@ -4,9 +4,9 @@ use std::time::{Duration, Instant};
 
 use expect_test::expect;
 use faultline_model::job;
-use faultline_model::step::write_steps;
-use faultline_script::hunt::{How, Hunt, try_number};
-use faultline_script::ladder::{Challenge, LADDER, Trouble};
+use faultline_model::scenario::write_steps;
+use faultline_script::challenges::{Challenge, LADDER, Trouble};
+use faultline_script::search::{How, Hunt, try_number};
 
 /// What is found in a program, and how.
 fn hunted(challenge: &'static Challenge, source: &str) -> String {

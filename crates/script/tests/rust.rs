@@ -28,7 +28,7 @@ firsts! {
     vote_only_once "../examples/challenges/vote_only_once.rs"
 }
 
-use faultline_script::ladder::{Broken, Judged, LADDER, named};
+use faultline_script::challenges::{Broken, Judged, LADDER, named};
 
 fn judge(module: &str, servers: &impl Judged) -> Result<u32, Broken> {
     named(&module.replace('_', "-")).expect("a challenge").judge(servers)

@@ -3,7 +3,7 @@
 
 use std::cell::RefCell;
 
-use faultline_script::ask::Workshop;
+use faultline_script::rpc::Workshop;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 thread_local! {

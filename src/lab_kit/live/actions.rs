@@ -2,7 +2,7 @@
 
 use faultline_model::ids::Endpoint;
 use faultline_model::network::each;
-use faultline_model::step::{Action, Links};
+use faultline_model::scenario::{Action, Links};
 use faultline_model::tick::Tick;
 
 use super::draw::name;

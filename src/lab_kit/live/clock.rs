@@ -20,7 +20,7 @@ const FRAME_MS_MAX: f64 = 100.0;
 /// What one press leads on by where nothing moves by itself.
 const PRESS: Tick = Tick(10_000);
 /// The latest time of a run, which is that of its last possible step.
-const END: Tick = faultline_model::step::AT_MAX;
+const END: Tick = faultline_model::scenario::AT_MAX;
 
 /// A part of the past that is shown again.
 #[derive(Debug, Clone, Copy, PartialEq)]

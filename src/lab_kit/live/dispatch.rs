@@ -1,6 +1,6 @@
 //! What a reader does becomes a part of the run, at the moment that he sees.
 
-use faultline_model::step::STEPS_MAX;
+use faultline_model::scenario::STEPS_MAX;
 use faultline_model::tick::Tick;
 
 use super::clock::Clock;

@@ -1,6 +1,6 @@
 //! What there is to try.
 
-use faultline_model::step::Action;
+use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
 
 use super::actions::{Deed, What, is_cut};

@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::step::Action;
+use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
 use web_sys::Element;
 use yew::prelude::*;

@@ -6,7 +6,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::step::{Action, Links};
+use faultline_model::scenario::{Action, Links};
 use web_sys::Element;
 use yew::prelude::*;
 

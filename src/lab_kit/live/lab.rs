@@ -1,6 +1,6 @@
 //! What a lab says of its living run: how it is played and drawn, what can be changed, and the words for all of it.
 
-use faultline_model::step::{Action, Links, Step};
+use faultline_model::scenario::{Action, Links, Step};
 use faultline_model::tick::Tick;
 
 use super::clients::reads_and_writes;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::step::{AT_MAX, Action, Links, STEPS_MAX};
+use faultline_model::scenario::{AT_MAX, Action, Links, STEPS_MAX};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@ use faultline_model::history::{Command, Operation, Outcome, Value};
 use faultline_model::ids::{Endpoint, MessageId};
 use faultline_model::network::each;
 use faultline_model::protocol::Protocol;
-use faultline_model::step::{Action, Step};
+use faultline_model::scenario::{Action, Step};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{Fate, Journey, Payload, Recording, Trace};
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::step::{Action, Step};
+use faultline_model::scenario::{Action, Step};
 use faultline_model::tick::Tick;
 use yew::platform::spawn_local;
 use yew::prelude::*;

@@ -5,9 +5,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use faultline_model::closed_loop::{Request, Round, Turn, Whom};
 use faultline_model::history::Operation;
 use faultline_model::ids::OpId;
-use faultline_model::living::{Request, Round, Turn, Whom};
 use faultline_model::protocol::Protocol;
 use faultline_model::tick::Tick;
 use faultline_model::trace::{Recording, Trace};

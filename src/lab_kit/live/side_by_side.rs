@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use faultline_model::closed_loop::Moment;
 use faultline_model::history::Value;
-use faultline_model::living::Moment;
 use faultline_model::prng::{Fnv1a, short_name};
 use faultline_model::protocol::Protocol;
 

@@ -1,6 +1,6 @@
 //! Where things stand at a time: what each server holds and what troubles it, and which cables are cut.
 
-use faultline_model::step::Action;
+use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
 
 use super::actions::{Deed, What, is_cut, troubles};

@@ -13,7 +13,7 @@
 use faultline_model::history::{Command, Operation, Value};
 use faultline_model::ids::{Endpoint, OpId, Word};
 use faultline_model::protocol::{Holding, Protocol};
-use faultline_model::protocols::{consensus, leaderless, multi_leader, single_leader};
+use faultline_model::protocols::{caspaxos, leaderless, multi_leader, single_leader};
 use faultline_model::trace::{EventKind, Payload, Trace};
 
 /// How many writes of a run are followed.
@@ -54,9 +54,9 @@ pub trait Carries: Protocol {
     fn carries(message: &Self::Message, tells: &mut dyn FnMut(Word));
 }
 
-impl Carries for consensus::Consensus {
-    fn carries(message: &consensus::Message, tells: &mut dyn FnMut(Word)) {
-        use consensus::Message::{Accept, Promise};
+impl Carries for caspaxos::Consensus {
+    fn carries(message: &caspaxos::Message, tells: &mut dyn FnMut(Word)) {
+        use caspaxos::Message::{Accept, Promise};
         if let Promise { key, .. } | Accept { key, .. } = message {
             tells(*key);
         }

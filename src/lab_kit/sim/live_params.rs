@@ -5,7 +5,7 @@
 //! set=453.9ms r=2;520ms w=3         R is 2 from then on, and W is 3
 //! ```
 
-use faultline_model::step::{Action, Step};
+use faultline_model::scenario::{Action, Step};
 use faultline_model::tick::Tick;
 
 use super::scenario::Scripted;
@@ -14,9 +14,9 @@ use crate::platform::query::shortened;
 use crate::platform::query_values::parse_span;
 
 /// The latest time of a living run, which is that of its last possible step.
-const END: Tick = faultline_model::step::AT_MAX;
+const END: Tick = faultline_model::scenario::AT_MAX;
 /// The most changes of settings.
-const CHANGES_MAX: usize = faultline_model::step::STEPS_MAX;
+const CHANGES_MAX: usize = faultline_model::scenario::STEPS_MAX;
 
 /// What a script holds of a living run.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]

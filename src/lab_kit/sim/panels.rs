@@ -3,7 +3,7 @@
 use faultline_model::checks::availability::{Shares, shares};
 use faultline_model::checks::{Finding, Property, Verdict};
 use faultline_model::protocol::Holding;
-use faultline_model::step::{Action, Step};
+use faultline_model::scenario::{Action, Step};
 
 use super::{Experiment, strings};
 use crate::lab_kit::sim::step_editor::fork;

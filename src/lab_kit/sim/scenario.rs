@@ -1,6 +1,6 @@
 //! What every run on the simulator depends on, whatever the lab: the seed, the steps, and how its link shows it.
 
-use faultline_model::step::{Action, Step, parse_steps, write_steps};
+use faultline_model::scenario::{Action, Step, parse_steps, write_steps};
 use faultline_model::tick::Tick;
 
 use super::live_params::Live;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::step::{AT_MAX, Action, STEPS_MAX, Step, StepError, Wait, ms, parse_steps};
+use faultline_model::scenario::{AT_MAX, Action, STEPS_MAX, Step, StepError, Wait, ms, parse_steps};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
@@ -133,7 +133,7 @@ fn faults(wrong: &[String]) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use faultline_model::step::write_steps;
+    use faultline_model::scenario::write_steps;
 
     fn check(steps: &str, at_us: u64, deed: &str, expected: &str) {
         let deed = deed.parse().expect("a deed");

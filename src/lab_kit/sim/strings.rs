@@ -5,7 +5,7 @@ use faultline_model::checks::{Finding, Property, Verdict};
 use faultline_model::history::{Command, Operation, Outcome, Seen};
 use faultline_model::ids::OpId;
 use faultline_model::protocol::Holding;
-use faultline_model::step::{Step, ms};
+use faultline_model::scenario::{Step, ms};
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 

@@ -1,6 +1,6 @@
 //! Goals that the page marks.
 
-use faultline_model::alarm::Settings;
+use faultline_model::alerting::Settings;
 use faultline_model::tick::Tick;
 
 use super::run::Facts;

@@ -1,6 +1,6 @@
 //! How often there is a false alarm, by the size of the service.
 
-use faultline_model::alarm::{QuietMonths, Settings};
+use faultline_model::alerting::{QuietMonths, Settings};
 use faultline_model::job::Job;
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::alarm::{AlarmJob, AlarmOutcome, QuietMonths, RULES, Settings, first_after};
+use faultline_model::alerting::{AlarmJob, AlarmOutcome, QuietMonths, RULES, Settings, first_after};
 use faultline_model::job;
 use faultline_model::tick::Tick;
 

@@ -1,6 +1,6 @@
 //! What a run of the lab depends on, a row a setting.
 
-use faultline_model::alarm::{Closed, Part, RULES, Settings};
+use faultline_model::alerting::{Closed, Part, RULES, Settings};
 use faultline_model::tick::Tick;
 
 use super::strings;

@@ -1,9 +1,9 @@
 //! All texts of the lab: labels, sentences about a moment, verdicts and the report.
 
-use faultline_model::alarm::{AlarmOutcome, Closed, RULES as ALL, Rule, Settings};
-use faultline_model::maths::chance::Chance;
+use faultline_model::alerting::{AlarmOutcome, Closed, RULES as ALL, Rule, Settings};
+use faultline_model::maths::confidence::Mean;
 use faultline_model::maths::estimates::failures_allowed;
-use faultline_model::maths::interval::Mean;
+use faultline_model::maths::probability::Chance;
 use faultline_model::tick::Tick;
 
 use super::run::Facts;
@@ -275,7 +275,7 @@ const NOT_YET: &str = "not within the run";
 pub fn by_rule(settings: &Settings, outcome: &AlarmOutcome, facts: &Facts) -> Vec<[String; 3]> {
     let after = |rings: &[[Tick; 2]]| {
         let [from, _] = facts.trouble?;
-        faultline_model::alarm::first_after(rings, from)
+        faultline_model::alerting::first_after(rings, from)
     };
     let rules = ALL.iter().zip(&outcome.rings).enumerate().filter(|(nth, _)| settings.has_rule[*nth]);
     rules

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::alarm::{AlarmOutcome, Settings};
+use faultline_model::alerting::{AlarmOutcome, Settings};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::alarm::{AlarmOutcome, RULES, Settings};
+use faultline_model::alerting::{AlarmOutcome, RULES, Settings};
 use yew::prelude::*;
 
 use super::challenge::condition;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::alarm::AlarmOutcome;
+use faultline_model::alerting::AlarmOutcome;
 use yew::prelude::*;
 
 use super::curve_editor::canvas;

@@ -1,7 +1,7 @@
 //! What is drawn of a run: how many of a month's errors are left at a moment, whether Ana sleeps, and the errors over
 //! time. Pure.
 
-use faultline_model::alarm::{AlarmOutcome, Part, RULES, Rule, Settings};
+use faultline_model::alerting::{AlarmOutcome, Part, RULES, Rule, Settings};
 use faultline_model::tick::Tick;
 
 use super::run::Facts;

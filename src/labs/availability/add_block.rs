@@ -1,6 +1,6 @@
 //! Parts are added by pressing: a plus wherever one can stand in line, and then what it is.
 
-use faultline_model::diagram::{Block, BlockPath, Diagram, Edit, Name, Part};
+use faultline_model::block_diagram::{Block, BlockPath, Diagram, Edit, Name, Part};
 use yew::prelude::*;
 
 use super::context::Bench;

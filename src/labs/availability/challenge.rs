@@ -1,8 +1,8 @@
 //! Goals that the page marks: reach an availability with limited parts.
 
+use faultline_model::block_diagram::Spec;
 use faultline_model::decimal::Decimal;
-use faultline_model::diagram::Spec;
-use faultline_model::maths::chance::Chance;
+use faultline_model::maths::probability::Chance;
 
 use super::run::AvailabilityRun;
 use super::settings::AvailabilityConfig;

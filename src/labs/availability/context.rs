@@ -1,6 +1,6 @@
 //! What the lab's parts share: the configuration and its session, the selected block, and the ways to change them.
 
-use faultline_model::diagram::{BlockPath, Edit};
+use faultline_model::block_diagram::{BlockPath, Edit};
 use yew::prelude::*;
 
 use super::settings::AvailabilityConfig;

@@ -3,7 +3,7 @@
 //! For a screen reader it is a tree (ARIA's tree pattern): one tab stop, arrow keys inside, every block with its name,
 //! level and place.
 
-use faultline_model::diagram::{BlockPath, Diagram, Edit, Toward};
+use faultline_model::block_diagram::{BlockPath, Diagram, Edit, Toward};
 use yew::prelude::*;
 
 use super::add_block::{Spot, pluses};

@@ -1,7 +1,7 @@
 //! The result as the days of a year: so much of them is red as the system is down. What the last change has won back
 //! stands there dashed.
 
-use faultline_model::maths::chance::Chance;
+use faultline_model::maths::probability::Chance;
 use faultline_model::tick::{Period, Tick};
 use yew::prelude::*;
 

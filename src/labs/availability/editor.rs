@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::diagram::{Block, Diagram, Edit, Name, NotationError, Part, Spec, Toward};
+use faultline_model::block_diagram::{Block, Diagram, Edit, Name, NotationError, Part, Spec, Toward};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

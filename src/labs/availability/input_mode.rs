@@ -1,8 +1,8 @@
 //! The four ways to say how available a component is, and the same value in another of them.
 
-use faultline_model::diagram::Spec;
-use faultline_model::maths::chance::Chance;
-use faultline_model::maths::rhythm;
+use faultline_model::block_diagram::Spec;
+use faultline_model::maths::mtbf;
+use faultline_model::maths::probability::Chance;
 use faultline_model::tick::{Period, Tick};
 
 use crate::ui::format::fixed;
@@ -49,7 +49,7 @@ impl Way {
             Way::Nines => format!("{} nines{own}", fixed(chance.nines().min(18.0), 2)),
             Way::Down => format!("down {}/year{own}", rounded(chance.downtime(Period::Year)).compact()),
             Way::Mtbf => {
-                let mtbf = rhythm::at_repair_time(chance, mttr).map_or(Tick::MAX_TYPED, |rhythm| rhythm.mtbf);
+                let mtbf = mtbf::at_repair_time(chance, mttr).map_or(Tick::MAX_TYPED, |rhythm| rhythm.mtbf);
                 format!("mtbf {} mttr {}", rounded(mtbf).compact(), mttr.compact())
             }
         }

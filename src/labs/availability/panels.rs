@@ -1,9 +1,9 @@
 //! The panels below the picture: what to improve, replicas, rhythm, and the table of nines.
 
-use faultline_model::diagram::Name;
+use faultline_model::block_diagram::Name;
 use faultline_model::maths::availability::{ComponentResult, Evaluation, replicas_for_target};
-use faultline_model::maths::chance::Chance;
-use faultline_model::maths::rhythm::{reliability, same_availability};
+use faultline_model::maths::mtbf::{reliability, same_availability};
+use faultline_model::maths::probability::Chance;
 use faultline_model::tick::{Period, Tick};
 use yew::prelude::*;
 

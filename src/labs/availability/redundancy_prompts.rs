@@ -2,7 +2,7 @@
 //! work, and a cache is seldom a spare for its database. So the page asks, and each answer is a change of the diagram.
 //! Pure.
 
-use faultline_model::diagram::{Block, BlockPath, Diagram, Edit, Name};
+use faultline_model::block_diagram::{Block, BlockPath, Diagram, Edit, Name};
 
 use super::strings;
 

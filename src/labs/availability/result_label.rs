@@ -1,6 +1,6 @@
 //! The result where the path of a diagram ends, in large letters; and Ana, whose order takes the path.
 
-use faultline_model::maths::chance::Chance;
+use faultline_model::maths::probability::Chance;
 use yew::prelude::*;
 
 use super::strings;
@@ -127,7 +127,7 @@ pub fn ana(vm: &PictureVm, direction: Direction) -> Html {
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::diagram::Diagram;
+    use faultline_model::block_diagram::Diagram;
 
     use super::super::view_model::picture;
     use super::*;

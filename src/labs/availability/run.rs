@@ -1,6 +1,6 @@
 //! The run of a configuration: everything on the page is read from it.
 
-use faultline_model::diagram::Diagram;
+use faultline_model::block_diagram::Diagram;
 use faultline_model::maths::availability::{CommonCause, EvaluateError, Evaluation, evaluate};
 use faultline_model::maths::outages::{Settings, SimulateError, Simulation, simulate};
 
@@ -39,8 +39,8 @@ pub fn common_cause(config: &AvailabilityConfig) -> CommonCause {
 pub fn shared(diagram: &Diagram) -> Vec<(String, usize)> {
     let blocks = diagram.blocks();
     let mentions = |name: &str| {
-        let is_mention = |block: &faultline_model::diagram::Block| match block {
-            faultline_model::diagram::Block::Component(other) => other.as_str() == name,
+        let is_mention = |block: &faultline_model::block_diagram::Block| match block {
+            faultline_model::block_diagram::Block::Component(other) => other.as_str() == name,
             _ => false,
         };
         blocks.iter().filter(|at| is_mention(at.block)).count()

@@ -1,7 +1,7 @@
 //! What a run of the lab depends on, a row a setting.
 
+use faultline_model::block_diagram::{Diagram, Name};
 use faultline_model::decimal::Decimal;
-use faultline_model::diagram::{Diagram, Name};
 use faultline_model::tick::{Tick, parse_duration};
 
 use super::strings;

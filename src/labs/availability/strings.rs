@@ -1,11 +1,11 @@
 //! The lab's labels and sentences.
 
-use faultline_model::diagram::{Block, Diagram, Name, NotationError, Spec};
+use faultline_model::block_diagram::{Block, Diagram, Name, NotationError, Spec};
 use faultline_model::maths::availability::{ComponentResult, Evaluation, ReplicasNeeded};
-use faultline_model::maths::chance::Chance;
-use faultline_model::maths::interval::Interval;
+use faultline_model::maths::confidence::Interval;
+use faultline_model::maths::mtbf::at_repair_time;
 use faultline_model::maths::outages::Simulation;
-use faultline_model::maths::rhythm::at_repair_time;
+use faultline_model::maths::probability::Chance;
 use faultline_model::tick::{Period, Tick};
 
 use super::add_block::Spot;

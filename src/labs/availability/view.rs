@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_model::diagram::{BlockKind, BlockPath, Diagram, Edit};
-use faultline_model::maths::chance::Chance;
+use faultline_model::block_diagram::{BlockKind, BlockPath, Diagram, Edit};
+use faultline_model::maths::probability::Chance;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 

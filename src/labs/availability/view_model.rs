@@ -3,7 +3,7 @@
 //! A diagram runs along its *main* axis (series) and widens across it (parallel). On a narrow page the same layout is
 //! turned, so that it runs downwards. Everything is computed as (main, cross) and turned into (x, y) at the end.
 
-use faultline_model::diagram::{Block, BlockPath, Diagram};
+use faultline_model::block_diagram::{Block, BlockPath, Diagram};
 
 /// In which direction a series runs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_model::job::{self, Job};
-use faultline_model::maths::interval::Mean;
+use faultline_model::maths::confidence::Mean;
 use faultline_model::maths::queueing::{choices_response, closed_paced, mean_response};
 use faultline_model::prng::{Fnv1a, short_name};
 use faultline_model::queueing::{Paced, QueueOutcome, Rule, Setup, Simulation, Work};

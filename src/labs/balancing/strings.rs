@@ -1,6 +1,6 @@
 //! The lab's labels and sentences.
 
-use faultline_model::queueing::limits::{Limiter, MINUTE_MS, most_within, passed};
+use faultline_model::queueing::rate_limit::{Limiter, MINUTE_MS, most_within, passed};
 use faultline_model::queueing::{Rule, Work};
 use faultline_model::tick::Tick;
 

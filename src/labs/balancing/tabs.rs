@@ -1,6 +1,6 @@
 //! What is fetched once the picture stands: the promises, and all that the lab offers below it.
 
-use faultline_model::queueing::limits::Limiter;
+use faultline_model::queueing::rate_limit::Limiter;
 use yew::prelude::*;
 
 use super::challenge::condition;

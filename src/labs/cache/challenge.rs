@@ -1,7 +1,7 @@
 //! Goals that the page marks: a good cache that comes back, and requests that another rule likes better than LRU.
 
 use faultline_model::caching::Rule;
-use faultline_model::caching::morning::EMPTIED_S;
+use faultline_model::caching::cold_start::EMPTIED_S;
 
 use super::run::{CacheRun, trouble};
 use super::settings::{CacheConfig, RULES};

@@ -3,7 +3,7 @@
 //!
 //! A square stands for requests: solid while somebody waits for the answer, crossed out once nobody does.
 
-use faultline_model::caching::morning::{EMPTIED_S, END_S, MorningOutcome, Second};
+use faultline_model::caching::cold_start::{EMPTIED_S, END_S, MorningOutcome, Second};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 

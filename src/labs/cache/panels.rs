@@ -1,8 +1,8 @@
 //! The panels below the picture: hits over size, figures with their formulae, entries that expire, further settings.
 
 use faultline_model::caching::Rule;
+use faultline_model::caching::cold_start::{END_S, MorningOutcome, PATIENCE_US};
 use faultline_model::caching::hits::Counted;
-use faultline_model::caching::morning::{END_S, MorningOutcome, PATIENCE_US};
 use faultline_model::maths::caching::counted_share;
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
 //! The run of a configuration: what the visit looks at, as one piece of work.
 
 use faultline_model::caching::Rule;
+use faultline_model::caching::cold_start::{self, MorningOutcome, Running, Second};
 use faultline_model::caching::hits::{Counted, Counting, count};
-use faultline_model::caching::morning::{self, MorningOutcome, Running, Second};
-use faultline_model::caching::walk::{Asked, walk};
+use faultline_model::caching::step_through::{Asked, walk};
 use faultline_model::job::{self, Job};
 use faultline_model::prng::{Fnv1a, short_name};
 use faultline_model::tick::Tick;
@@ -64,7 +64,7 @@ pub struct Done {
 /// The work of a run, in which the rules get so many requests.
 pub fn working(config: &CacheConfig, n_requests: u32) -> Working {
     let job = match config.view {
-        View::Morning => Step::Morning(Box::new(morning::run_at(config.site(), config.per_s))),
+        View::Morning => Step::Morning(Box::new(cold_start::run_at(config.site(), config.per_s))),
         View::Rules => {
             let caches = Rule::ALL.map(|rule| (rule, config.room)).to_vec();
             Step::Rules(Box::new(count(config.workload(), n_requests, caches)))

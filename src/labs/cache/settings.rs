@@ -1,8 +1,8 @@
 //! What a run of the lab depends on, a row a setting.
 
 use faultline_model::caching::Rule;
-use faultline_model::caching::morning::{Cures, END_S, Site};
-use faultline_model::caching::requests::{Habit, Workload};
+use faultline_model::caching::cold_start::{Cures, END_S, Site};
+use faultline_model::caching::workload::{Habit, Workload};
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::caching::{hit_share, room_for};
 use faultline_model::tick::Tick;

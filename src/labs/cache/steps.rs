@@ -1,7 +1,7 @@
 //! The picture of a few requests: a column each, with what the cache holds after it.
 
 use faultline_model::caching::Rule;
-use faultline_model::caching::walk::Asked;
+use faultline_model::caching::step_through::Asked;
 use yew::prelude::*;
 
 use super::strings;

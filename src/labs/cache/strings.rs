@@ -1,10 +1,10 @@
 //! All words of the lab: labels, what the pictures say, and the report.
 
 use faultline_model::caching::Rule;
+use faultline_model::caching::cold_start::{EMPTIED_S, MorningOutcome, Second};
 use faultline_model::caching::hits::Counted;
-use faultline_model::caching::morning::{EMPTIED_S, MorningOutcome, Second};
-use faultline_model::caching::requests::{FAVOURITES, Habit, PERIOD, SCAN};
-use faultline_model::caching::walk::Asked;
+use faultline_model::caching::step_through::Asked;
+use faultline_model::caching::workload::{FAVOURITES, Habit, PERIOD, SCAN};
 use faultline_model::maths::caching::{counted_share, expiring_counted, expiring_share, hit_share};
 use faultline_model::tick::Tick;
 

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use faultline_model::caching::morning::END_S;
+use faultline_model::caching::cold_start::END_S;
 use faultline_model::history::Operation;
 use faultline_model::ids::MessageId;
-use faultline_model::step::Step;
+use faultline_model::scenario::Step;
 use faultline_model::tick::Tick;
 use faultline_model::trace::{Event, EventKind, Journey, Recording};
 

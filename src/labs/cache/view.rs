@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::caching::morning::EMPTIED_S;
+use faultline_model::caching::cold_start::EMPTIED_S;
 use faultline_model::tick::Tick;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -7,11 +7,11 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use faultline_model::closed_loop::{Phase, Round, play};
 use faultline_model::history::{Command, Operation, Outcome, Value};
-use faultline_model::living::{Phase, Round, play};
 use faultline_model::network::NetworkSetup;
 use faultline_model::protocol::Protocol;
-use faultline_model::step::{Action, Links, Step, ms, parse_steps, write_steps};
+use faultline_model::scenario::{Action, Links, Step, ms, parse_steps, write_steps};
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 use faultline_model::world::Setup;

@@ -1,7 +1,7 @@
 //! The panels that answer what people ask about CAP, each from runs of the page's own scenario.
 
 use faultline_model::maths::latency::Latency;
-use faultline_model::step::parse_steps;
+use faultline_model::scenario::parse_steps;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 

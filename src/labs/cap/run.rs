@@ -6,7 +6,7 @@ use faultline_model::history::{Command, Operation, Value};
 use faultline_model::maths::latency::Latency;
 use faultline_model::protocol::{Holding, Protocol};
 use faultline_model::protocols::leaderless::Conflicts;
-use faultline_model::step::Action;
+use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Fate;
 
@@ -187,7 +187,7 @@ mod tests {
     use crate::lab_kit::sim::counterexample::testing::{broken, least};
     use crate::lab_kit::sim::strings;
     use expect_test::{Expect, expect};
-    use faultline_model::protocols::consensus::Consensus;
+    use faultline_model::protocols::caspaxos::Consensus;
     use faultline_model::protocols::leaderless::Leaderless;
 
     fn config(query: &str) -> CapConfig {

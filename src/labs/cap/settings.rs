@@ -2,9 +2,9 @@
 
 use faultline_model::maths::latency::Latency;
 use faultline_model::network::NetworkSetup;
-use faultline_model::protocols::consensus::Consensus;
+use faultline_model::protocols::caspaxos::Consensus;
 use faultline_model::protocols::leaderless::{Conflicts, Leaderless};
-use faultline_model::step::{Action, Step, parse_steps};
+use faultline_model::scenario::{Action, Step, parse_steps};
 use faultline_model::tick::Tick;
 use faultline_model::world::Setup;
 

@@ -1,6 +1,6 @@
 //! Goals that the page marks: who changes, who waits, and who keeps the decision.
 
-use faultline_model::commit::{CommitRun, Keeper, table};
+use faultline_model::two_phase_commit::{CommitRun, Keeper, table};
 
 use super::settings::CommitConfig;
 use super::strings;

@@ -11,8 +11,8 @@ mod svg;
 mod tabs;
 mod view;
 
-use faultline_model::commit::{CommitRun, table};
 use faultline_model::prng::{Fnv1a, short_name};
+use faultline_model::two_phase_commit::{CommitRun, table};
 use yew::{Html, html};
 
 use super::{Exhibit, PictureQuery, Report};

@@ -1,7 +1,7 @@
 //! What a run of the lab depends on, a row a setting.
 
-use faultline_model::commit::{Keeper, Plan, Silence};
 use faultline_model::tick::Tick;
+use faultline_model::two_phase_commit::{Keeper, Plan, Silence};
 
 use super::strings;
 use crate::lab_kit::setting::{Choice, Config, Setting, Span, Switch, Whole, keeps_trace, place, row};

@@ -1,7 +1,7 @@
 //! The lab's labels, and its outcome in sentences.
 
-use faultline_model::commit::{CommitRun, Fate, Keeper, Participant, Plan, STEPS, Silence, Step, table};
 use faultline_model::maths::commit::{any_in_doubt, in_doubt, span};
+use faultline_model::two_phase_commit::{CommitRun, Fate, Keeper, Participant, Plan, STEPS, Silence, Step, table};
 
 use super::settings::CommitConfig;
 use crate::ui::format::fixed;

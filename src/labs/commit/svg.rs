@@ -3,7 +3,7 @@
 //! Solid cards have changed, empty ones have not, and a dashed card with a question mark waits. So nothing is told by
 //! colour alone.
 
-use faultline_model::commit::{CommitRun, Fate, Plan, STEPS, Step};
+use faultline_model::two_phase_commit::{CommitRun, Fate, Plan, STEPS, Step};
 use yew::prelude::*;
 
 use super::strings;

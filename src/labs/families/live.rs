@@ -2,7 +2,7 @@
 //!
 //! Ana writes at A, and Ben reads at B as soon as she has heard. A mark of the strip is as long as Ana waited.
 
-use faultline_model::living::{Phase, Request, Round, Turn, Whom, play};
+use faultline_model::closed_loop::{Phase, Request, Round, Turn, Whom, play};
 use faultline_model::protocol::Protocol;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;

@@ -2,9 +2,9 @@
 
 use faultline_model::history::{Operation, Value};
 use faultline_model::ids::Endpoint;
+use faultline_model::leadership::{reigns, without_able_leader};
 use faultline_model::maths::throughput::{speedup, speedup_limit};
 use faultline_model::protocols::versions::Conflicts;
-use faultline_model::reign::{reigns, without_able_leader};
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 

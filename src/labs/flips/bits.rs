@@ -1,6 +1,6 @@
 //! The bits as buttons, which lie over those of the picture.
 
-use faultline_model::codes::N_BITS;
+use faultline_model::error_codes::N_BITS;
 use yew::prelude::*;
 
 use super::settings::{FlipsConfig, mask};

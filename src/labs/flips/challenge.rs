@@ -1,6 +1,6 @@
 //! Goals that the page marks: which checks are fooled, which repair the message, and by how many changed bits.
 
-use faultline_model::codes::{CheckOutcome, Code};
+use faultline_model::error_codes::{CheckOutcome, Code};
 
 use super::run::judge;
 use super::settings::FlipsConfig;

@@ -1,6 +1,6 @@
 //! The picture of a long message with its checksum, as SVG: rows of tiny bits, and those that CRC-32 misses.
 
-use faultline_model::codes::{Code, N_BITS};
+use faultline_model::error_codes::{Code, N_BITS};
 use yew::prelude::*;
 
 use super::run::hidden;

@@ -2,7 +2,7 @@
 
 use std::sync::OnceLock;
 
-use faultline_model::codes::{Block, CODES, CheckOutcome, Code, crc};
+use faultline_model::error_codes::{Block, CODES, CheckOutcome, Code, crc};
 use faultline_model::maths::codes::{Parts, parts};
 use faultline_model::prng::{Fnv1a, short_name};
 

@@ -1,6 +1,6 @@
 //! What a run of the lab depends on, a row a setting.
 
-use faultline_model::codes::{N_BITS, N_CHARACTERS};
+use faultline_model::error_codes::{N_BITS, N_CHARACTERS};
 
 use super::strings;
 use crate::lab_kit::setting::{Config, Control, Count, Setting, Text, Whole, keeps_trace, place, row};

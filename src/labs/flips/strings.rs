@@ -1,6 +1,6 @@
 //! The lab's labels, and its outcome in sentences.
 
-use faultline_model::codes::{CODES, CheckOutcome, Code, N_CHARACTERS};
+use faultline_model::error_codes::{CODES, CheckOutcome, Code, N_CHARACTERS};
 use faultline_model::maths::codes::Part;
 
 use super::run::{Judged, hidden, judged};

@@ -2,7 +2,7 @@
 //!
 //! Changed bits are solid. So is a message that the bank trusts with reason; one that nobody sent has a frame.
 
-use faultline_model::codes::{CheckOutcome, N_CHARACTERS};
+use faultline_model::error_codes::{CheckOutcome, N_CHARACTERS};
 use faultline_model::maths::codes::Part;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! Goals that the page marks.
 
-use faultline_model::platform::{PlatformOutcome, Settings};
+use faultline_model::kubernetes::{PlatformOutcome, Settings};
 
 use super::settings::TROUBLES;
 use super::strings;

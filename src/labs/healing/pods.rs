@@ -1,6 +1,6 @@
 //! The nodes with their pods at a moment. A pod is a cup, filled as far as it is busy; what does not fit runs over.
 
-use faultline_model::platform::{Moment, PlatformOutcome, PodMoment, Settings, Stage};
+use faultline_model::kubernetes::{Moment, PlatformOutcome, PodMoment, Settings, Stage};
 
 use super::view_model::Layout;
 
@@ -166,7 +166,7 @@ fn places(outcome: &PlatformOutcome) -> Vec<usize> {
 mod tests {
     use super::*;
     use crate::labs::healing::view_model::{TALL, WIDE};
-    use faultline_model::platform::{Trouble, run};
+    use faultline_model::kubernetes::{Trouble, run};
 
     #[test]
     fn every_pod_has_a_place_of_its_own_within_its_node() {

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::platform::{PlatformOutcome, Settings, run};
+use faultline_model::kubernetes::{PlatformOutcome, Settings, run};
 
 use super::settings::seconds;
 use crate::lab_kit::last_result::Newest;

@@ -1,6 +1,6 @@
 //! What a run of the lab depends on, a row a setting.
 
-use faultline_model::platform::{Settings, Trouble, Version};
+use faultline_model::kubernetes::{Settings, Trouble, Version};
 use faultline_model::tick::Tick;
 
 use super::strings;

@@ -1,7 +1,7 @@
 //! The lab's labels and sentences.
 
-use faultline_model::platform::closed::{answered_s, enough_s, replaced_s, update_room};
-use faultline_model::platform::{Moment, PlatformOutcome, Settings, Stage, TROUBLE_S, Trouble, Version};
+use faultline_model::kubernetes::closed_form::{answered_s, enough_s, replaced_s, update_room};
+use faultline_model::kubernetes::{Moment, PlatformOutcome, Settings, Stage, TROUBLE_S, Trouble, Version};
 use faultline_model::tick::Tick;
 
 use super::settings::seconds;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use faultline_model::kubernetes::{Moment, PlatformOutcome, Settings, Stage, TROUBLE_S, Trouble};
 use faultline_model::placement::ring::letters;
-use faultline_model::platform::{Moment, PlatformOutcome, Settings, Stage, TROUBLE_S, Trouble};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 

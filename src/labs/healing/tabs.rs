@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::platform::PlatformOutcome;
+use faultline_model::kubernetes::PlatformOutcome;
 use yew::prelude::*;
 
 use super::challenge::condition;

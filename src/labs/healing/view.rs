@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::platform::{PlatformOutcome, TROUBLE_S};
+use faultline_model::kubernetes::{PlatformOutcome, TROUBLE_S};
 use yew::prelude::*;
 
 use super::run::{film, outcome};

@@ -1,6 +1,6 @@
 //! Where things stand, and the run over time: what is answered, and what Kubernetes does meanwhile. Pure.
 
-use faultline_model::platform::{EventKind, Moment, PlatformOutcome, Settings, Stage, Trouble, Version};
+use faultline_model::kubernetes::{EventKind, Moment, PlatformOutcome, Settings, Stage, Trouble, Version};
 
 use super::strings;
 
@@ -166,7 +166,7 @@ fn times(settings: &Settings, layout: &Layout) -> Vec<(String, i32)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use faultline_model::platform::run;
+    use faultline_model::kubernetes::run;
 
     const SILENT: Settings = Settings { n_pods: 9, end_s: 480, ..Settings::DEFAULT };
 

@@ -1,7 +1,7 @@
 //! What the conditions of the lab's challenges mean.
 
 use faultline_model::protocols::membership::Death;
-use faultline_model::step::{Action, Step};
+use faultline_model::scenario::{Action, Step};
 use faultline_model::tick::Tick;
 
 use super::run::Watched;

@@ -1,8 +1,8 @@
 //! The same crash among many more servers than the picture has room for.
 
 use faultline_model::job::run;
-use faultline_model::maths::interval::Mean;
-use faultline_model::protocols::membership::crowd::{Crashes, Stages};
+use faultline_model::maths::confidence::Mean;
+use faultline_model::protocols::membership::large_cluster::{Crashes, Stages};
 use yew::prelude::*;
 
 use super::settings::{MembershipConfig, Way};

@@ -3,9 +3,9 @@
 
 use std::rc::Rc;
 
-use faultline_model::living::{Phase, Round, play};
+use faultline_model::closed_loop::{Phase, Round, play};
 use faultline_model::protocols::membership::{Beliefs, Message, State};
-use faultline_model::step::{AT_MAX, Action, Step};
+use faultline_model::scenario::{AT_MAX, Action, Step};
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 use faultline_model::world::{EVENTS_MAX, Setup};

@@ -5,7 +5,7 @@ use faultline_model::ids::REPLICAS_MAX;
 use faultline_model::maths::latency::Latency;
 use faultline_model::maths::membership::{Intervals, shortest_suspicion};
 use faultline_model::network::NetworkSetup;
-use faultline_model::protocols::membership::crowd::NODES_MAX;
+use faultline_model::protocols::membership::large_cluster::NODES_MAX;
 use faultline_model::protocols::membership::{Detector, Membership, Swim};
 use faultline_model::tick::Tick;
 use faultline_model::world::Setup;

@@ -1,10 +1,10 @@
 //! The lab's labels and sentences.
 
 use faultline_model::ids::Endpoint;
-use faultline_model::maths::chance::Chance;
 use faultline_model::maths::membership::{Intervals, accused, between_accusations, rounds_until_asked};
+use faultline_model::maths::probability::Chance;
 use faultline_model::protocols::membership::{Beliefs, Death, State};
-use faultline_model::step::ms;
+use faultline_model::scenario::ms;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Event;
 

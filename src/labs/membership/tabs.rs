@@ -2,7 +2,7 @@
 //! below.
 
 use faultline_model::ids::Endpoint;
-use faultline_model::step::{Action, Links, Wait};
+use faultline_model::scenario::{Action, Links, Wait};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 

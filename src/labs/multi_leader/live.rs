@@ -4,12 +4,12 @@
 
 use std::rc::Rc;
 
+use faultline_model::closed_loop::{Phase, Request, Round, Turn, Whom, play};
 use faultline_model::history::{Command, Value};
 use faultline_model::ids::OpId;
-use faultline_model::living::{Phase, Request, Round, Turn, Whom, play};
 use faultline_model::network::NetworkSetup;
 use faultline_model::protocols::multi_leader::{Conflicts, Message, MultiLeader, losses};
-use faultline_model::step::{Action, Step};
+use faultline_model::scenario::{Action, Step};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{Recording, Trace};
 use faultline_model::world::Setup;

@@ -9,7 +9,7 @@ use faultline_model::ids::{Endpoint, MessageId, OpId, Word};
 use faultline_model::maths::latency::Latency;
 use faultline_model::protocol::Holding;
 use faultline_model::protocols::multi_leader::{Conflicts, Entry, Loss, Message, MultiLeader, Note, Version, losses};
-use faultline_model::step::{Action, Step};
+use faultline_model::scenario::{Action, Step};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{Event, EventKind, Journey, Payload, Trace};
 use faultline_model::version::Dot;

@@ -6,7 +6,7 @@ use faultline_model::decimal::Decimal;
 use faultline_model::maths::latency::Latency;
 use faultline_model::network::{NetworkSetup, Sites};
 use faultline_model::protocols::multi_leader::{Conflicts, MultiLeader, Topology};
-use faultline_model::step::{Action, parse_steps};
+use faultline_model::scenario::{Action, parse_steps};
 use faultline_model::tick::Tick;
 use faultline_model::version::{Dot, VersionVector};
 use faultline_model::world::{Routing, Setup};

@@ -3,7 +3,7 @@
 use faultline_model::history::Operation;
 use faultline_model::ids::OpId;
 use faultline_model::protocols::multi_leader::{Conflicts, Topology};
-use faultline_model::step::ms;
+use faultline_model::scenario::ms;
 use faultline_model::tick::Tick;
 use faultline_model::version::{Order, VersionVector};
 use faultline_model::world::Routing;

@@ -1,6 +1,6 @@
 //! Goals that the page marks: how often Ana pays, and with what.
 
-use faultline_model::delivery::DeliveryRun;
+use faultline_model::delivery_semantics::DeliveryRun;
 
 use super::settings::OnceConfig;
 use super::strings;

@@ -1,6 +1,6 @@
 //! What stands beside the picture: the steps, which change places by the buttons between them, and the promises.
 
-use faultline_model::delivery::{DeliveryRun, Plan, Step};
+use faultline_model::delivery_semantics::{DeliveryRun, Plan, Step};
 use yew::prelude::*;
 
 use super::settings::OnceConfig;
@@ -89,7 +89,7 @@ pub fn kept(plan: &Plan, runs: &[DeliveryRun]) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use faultline_model::delivery::Numbered;
+    use faultline_model::delivery_semantics::Numbered;
 
     #[test]
     fn neighbouring_cards_change_places_with_all_that_is_on_them() {

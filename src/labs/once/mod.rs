@@ -13,7 +13,7 @@ mod tabs;
 mod view;
 mod view_model;
 
-use faultline_model::delivery::{DeliveryRun, table};
+use faultline_model::delivery_semantics::{DeliveryRun, table};
 use faultline_model::prng::{Fnv1a, short_name};
 use yew::{Html, html};
 

@@ -1,6 +1,6 @@
 //! What a run of the lab depends on, a row a setting.
 
-use faultline_model::delivery::{DeliveryRun, FirstTry, Numbered, Plan, Step};
+use faultline_model::delivery_semantics::{DeliveryRun, FirstTry, Numbered, Plan, Step};
 use faultline_model::tick::Tick;
 
 use super::strings;

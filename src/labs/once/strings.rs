@@ -1,6 +1,6 @@
 //! The lab's labels, and its outcome in sentences.
 
-use faultline_model::delivery::{self, DeliveryRun, Event, FirstTry, Numbered, Plan, Step, What, table};
+use faultline_model::delivery_semantics::{self, DeliveryRun, Event, FirstTry, Numbered, Plan, Step, What, table};
 use faultline_model::tick::Tick;
 
 use super::settings::{OnceConfig, STEPS};
@@ -205,7 +205,7 @@ pub fn worst_of(plan: &Plan, order: [Step; 3], tied: Option<[Step; 2]>) -> Strin
 /// How many orders of separate steps never charge anybody twice and never forget a payment.
 pub fn safe_orders(plan: &Plan) -> String {
     let is_safe = |order| worst_of(plan, order, None) == paid(1);
-    match delivery::ORDERS.into_iter().filter(|order| is_safe(*order)).count() {
+    match delivery_semantics::ORDERS.into_iter().filter(|order| is_safe(*order)).count() {
         0 => "Orders of separate steps that always charge once: none of 6".to_owned(),
         n => format!("Orders of separate steps that always charge once: {n} of 6"),
     }

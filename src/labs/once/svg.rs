@@ -2,7 +2,7 @@
 //!
 //! Solid cards are steps that were done, empty ones were not. A jagged line is a crash, and what it cut off is hatched.
 
-use faultline_model::delivery::{DeliveryRun, Plan, Step};
+use faultline_model::delivery_semantics::{DeliveryRun, Plan, Step};
 use yew::prelude::*;
 
 use super::strings;

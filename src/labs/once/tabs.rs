@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::delivery::{DeliveryRun, ORDERS, Plan};
+use faultline_model::delivery_semantics::{DeliveryRun, ORDERS, Plan};
 use faultline_model::maths::delivery::{deliveries, handed_out_again, sample_again, sample_deliveries};
 use faultline_model::tick::Tick;
 use yew::prelude::*;

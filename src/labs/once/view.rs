@@ -1,6 +1,6 @@
 //! The lab's page: the rows first, the story and the steps beside them, everything else below.
 
-use faultline_model::delivery::table;
+use faultline_model::delivery_semantics::table;
 use yew::prelude::*;
 
 use super::controls::{kept, steps};

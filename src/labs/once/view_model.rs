@@ -1,6 +1,6 @@
 //! What is seen of each row: the first server, the one that had the payment last, and how often the customer paid.
 
-use faultline_model::delivery::{DeliveryRun, Plan, Step, What};
+use faultline_model::delivery_semantics::{DeliveryRun, Plan, Step, What};
 
 use super::strings;
 

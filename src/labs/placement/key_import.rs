@@ -6,8 +6,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use faultline_model::placement::key_import::{self, Reader};
 use faultline_model::placement::keys::Keys;
-use faultline_model::placement::own::{self, Reader};
 use faultline_model::prng::{Fnv1a, short_name};
 use yew::prelude::*;
 
@@ -27,7 +27,7 @@ const KEPT_MAX: usize = 3;
 pub struct OwnKeys {
     pub keys: Rc<Keys>,
     /// What the rows said besides, and which of them could not be used; its keys are above.
-    pub read: Rc<own::ImportedKeys>,
+    pub read: Rc<key_import::ImportedKeys>,
     /// The fingerprint of keys and numbers.
     pub name: String,
     /// The text that they were read from, if it is short enough for a link.
@@ -70,14 +70,14 @@ fn in_tab(name: &str) -> Option<Rc<OwnKeys>> {
 }
 
 /// Reads a text at once.
-fn read(text: &str) -> own::ImportedKeys {
+fn read(text: &str) -> key_import::ImportedKeys {
     let mut reader = Reader::new(text.len());
     reader.take(text.as_bytes());
     reader.finish()
 }
 
 /// Keeps what was read; `text` is what it was read from, empty if that is too long for a link.
-fn keep(mut read: own::ImportedKeys, text: &str) -> Rc<OwnKeys> {
+fn keep(mut read: key_import::ImportedKeys, text: &str) -> Rc<OwnKeys> {
     let name = short_name(fingerprint(&read));
     let keys = Rc::new(std::mem::take(&mut read.keys));
     let own = Rc::new(OwnKeys { keys, read: Rc::new(read), name, text: text.to_owned() });
@@ -88,7 +88,7 @@ fn keep(mut read: own::ImportedKeys, text: &str) -> Rc<OwnKeys> {
     own
 }
 
-fn fingerprint(read: &own::ImportedKeys) -> u64 {
+fn fingerprint(read: &key_import::ImportedKeys) -> u64 {
     let mut hash = Fnv1a::default();
     for key in read.keys.iter() {
         hash.bytes(key);

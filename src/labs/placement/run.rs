@@ -6,13 +6,13 @@
 
 use std::rc::Rc;
 
-pub use faultline_jobs::placing::{Asked, N_NEXT, Placed};
-use faultline_jobs::placing::{Picked, PlacingTask, Work};
+pub use faultline_jobs::placement_job::{Asked, N_NEXT, Placed};
+use faultline_jobs::placement_job::{Picked, PlacingTask, Work};
 use faultline_model::job;
+use faultline_model::placement::fan_out::Touched;
 use faultline_model::placement::load::{NodeLoad, ShardLoads};
 use faultline_model::placement::sizing;
 use faultline_model::placement::strategy::{Nodes, Strategy};
-use faultline_model::placement::touch::Touched;
 use faultline_model::prng::{Fnv1a, short_name};
 
 use super::key_import;

@@ -2,7 +2,7 @@
 
 use faultline_model::ids::Endpoint;
 use faultline_model::placement::dataset::DataKind;
-use faultline_model::placement::own::ImportedKeys;
+use faultline_model::placement::key_import::ImportedKeys;
 use faultline_model::placement::ring::letters;
 use faultline_model::placement::salt::Side;
 use faultline_model::placement::strategy::Strategy;

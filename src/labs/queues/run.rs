@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_model::job::{self, Job};
-use faultline_model::maths::interval::Mean;
+use faultline_model::maths::confidence::Mean;
 use faultline_model::maths::queueing::{Closed, Unknown, closed, closed_paced, mean_response};
 use faultline_model::queueing::{Paced, QueueOutcome, Rule, Setup, Simulation};
 use faultline_model::tick::Tick;

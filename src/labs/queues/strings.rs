@@ -1,8 +1,8 @@
 //! The lab's labels and sentences.
 
-use faultline_model::maths::chance::Chance;
+use faultline_model::maths::confidence::Mean;
 use faultline_model::maths::estimates::slowest_of;
-use faultline_model::maths::interval::Mean;
+use faultline_model::maths::probability::Chance;
 use faultline_model::maths::queueing::median_of_slowest_ppm;
 use faultline_model::maths::throughput::{best_number, scaled};
 use faultline_model::queueing::{Rule, SERVERS_MAX, Work};

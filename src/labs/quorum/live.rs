@@ -5,11 +5,11 @@
 
 use std::rc::Rc;
 
+use faultline_model::closed_loop::{Phase, Request, Round, Turn, Whom, play};
 use faultline_model::history::Value;
 use faultline_model::ids::{Endpoint, OpId};
-use faultline_model::living::{Phase, Request, Round, Turn, Whom, play};
 use faultline_model::protocols::leaderless::{Leaderless, Message, Version};
-use faultline_model::step::{Action, Links, Step};
+use faultline_model::scenario::{Action, Links, Step};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{Fate, Journey, Payload, Recording, Trace};
 use faultline_model::world::Setup;

@@ -2,11 +2,11 @@
 
 use std::cell::RefCell;
 
+use faultline_model::block_diagram::Spec;
 use faultline_model::checks::Property;
 use faultline_model::counterexample::Question;
-use faultline_model::diagram::Spec;
-use faultline_model::maths::chance::Chance;
-use faultline_model::maths::interval::Share;
+use faultline_model::maths::confidence::Share;
+use faultline_model::maths::probability::Chance;
 use faultline_model::maths::quorum::{availability, min_overlap, n_crashes_survived, sampled_availability};
 use faultline_model::maths::staleness::within_k;
 use faultline_model::maths::wars::{Evaluated, Samples};

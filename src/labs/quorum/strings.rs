@@ -1,8 +1,8 @@
 //! The lab's labels and sentences.
 
-use faultline_model::maths::chance::Chance;
-use faultline_model::maths::interval::Share;
+use faultline_model::maths::confidence::Share;
 use faultline_model::maths::latency::Latency;
+use faultline_model::maths::probability::Chance;
 use faultline_model::maths::wars::{Evaluated, Published, Quantile, published};
 use faultline_model::protocols::leaderless::{Conflicts, Repair};
 

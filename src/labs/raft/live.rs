@@ -3,10 +3,10 @@
 
 use std::collections::BTreeMap;
 
+use faultline_model::closed_loop::{Phase, play};
 use faultline_model::history::Value;
-use faultline_model::living::{Phase, play};
+use faultline_model::leadership::reigns;
 use faultline_model::protocols::raft::{Message, Raft, Reply, Role, Rule, Rules};
-use faultline_model::reign::reigns;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Trace;
 
@@ -153,7 +153,7 @@ fn recovers(tried: &Tried) -> bool {
 
 /// Who leads when, and which rules are missing when.
 fn bands(trace: &Trace<Raft>, rules: &[(Tick, Rules)]) -> Vec<Band> {
-    let reign = |reign: &faultline_model::reign::Reign| Band {
+    let reign = |reign: &faultline_model::leadership::Reign| Band {
         row: 2,
         from: reign.from,
         to: reign.to,

@@ -2,8 +2,8 @@
 
 use faultline_model::checks::{Property, one_leader};
 use faultline_model::counterexample::{Long, Question, Scope};
+use faultline_model::leadership::{reigns, without_able_leader};
 use faultline_model::protocols::raft::Raft;
-use faultline_model::reign::{reigns, without_able_leader};
 use faultline_model::tick::Tick;
 
 use super::settings::RaftConfig;

@@ -1,8 +1,8 @@
 //! The lab's labels and sentences.
 
 use faultline_model::ids::Endpoint;
+use faultline_model::maths::confidence::Share;
 use faultline_model::maths::election::{first_is_alone, kth_answer};
-use faultline_model::maths::interval::Share;
 use faultline_model::maths::latency::{Latency, Leg};
 use faultline_model::tick::Tick;
 

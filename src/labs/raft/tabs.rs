@@ -2,7 +2,7 @@
 //! offers below.
 
 use faultline_model::history::Command;
-use faultline_model::step::Action;
+use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@ use std::fmt::Write;
 use std::rc::Rc;
 
 use faultline_jobs::tasks::RaftRuns;
-use faultline_model::maths::interval::Share;
+use faultline_model::maths::confidence::Share;
 use faultline_model::protocols::raft::trials::{N_RUNS, Trials, steps};
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::statements::{BadLine, Column, Difference, ReplayOutcome, Script, Table};
+use faultline_model::replication_log::{BadLine, Column, Difference, ReplayOutcome, Script, Table};
 use yew::prelude::*;
 
 use super::settings::LogConfig;
@@ -135,7 +135,7 @@ fn table_of(name: &str, replica: u8, own: &Table, outcome: &ReplayOutcome) -> Ht
         let is_it = |found: &&Difference| (found.replica, found.row, found.column) == (replica, row, column);
         outcome.differences.iter().find(is_it)
     };
-    let row = |row: &faultline_model::statements::Row| {
+    let row = |row: &faultline_model::replication_log::Row| {
         let cell = |column: Column| {
             let shown = row.cell(column).to_string();
             match differs(row.id, column) {

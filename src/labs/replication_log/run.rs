@@ -1,7 +1,7 @@
 //! Puts a configuration to the model.
 
 use faultline_model::prng::{Fnv1a, short_name};
-use faultline_model::statements::{Column, ReplayOutcome, Row, run};
+use faultline_model::replication_log::{Column, ReplayOutcome, Row, run};
 
 use super::settings::LogConfig;
 

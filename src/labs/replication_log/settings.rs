@@ -1,6 +1,6 @@
 //! What a run of the lab depends on, a row a setting.
 
-use faultline_model::statements::{self, BadLine, LogKind, STORAGE_VERSION, Script, Substitutes, parse_script};
+use faultline_model::replication_log::{self, BadLine, LogKind, STORAGE_VERSION, Script, Substitutes, parse_script};
 
 use super::strings;
 use crate::lab_kit::setting::{Choice, Config, Control, Count, Seed, Setting, Value, keeps_trace, place, row};
@@ -56,7 +56,7 @@ impl Default for LogConfig {
 
 impl LogConfig {
     /// How the statements are run.
-    pub fn setting(&self) -> statements::Setting {
+    pub fn setting(&self) -> replication_log::Setting {
         let kind = match self.written {
             Written::Statement => LogKind::Statement(Substitutes::Nothing),
             Written::Values => LogKind::Statement(Substitutes::Calls),
@@ -66,8 +66,8 @@ impl LogConfig {
         };
         let is_later = self.written == Written::WriteAheadUpgrade;
         let follower_version = STORAGE_VERSION + u8::from(is_later);
-        let usual = statements::Setting::new(kind, self.seed);
-        statements::Setting { n_followers: self.followers, follower_version, ..usual }
+        let usual = replication_log::Setting::new(kind, self.seed);
+        replication_log::Setting { n_followers: self.followers, follower_version, ..usual }
     }
 }
 

@@ -1,7 +1,7 @@
 //! The lab's labels, and its outcome in sentences.
 
 use faultline_model::placement::ring::letters;
-use faultline_model::statements::{Cause, Cell as Value, Difference, LogLine, ReplayOutcome};
+use faultline_model::replication_log::{Cause, Cell as Value, Difference, LogLine, ReplayOutcome};
 
 use super::settings::{LogConfig, Written};
 

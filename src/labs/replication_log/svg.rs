@@ -1,7 +1,7 @@
 //! The picture: what Ana asks for becomes a line of the leader's log, the followers repeat it, and each server shows
 //! the table that it comes to.
 
-use faultline_model::statements::{Column, ReplayOutcome, Table};
+use faultline_model::replication_log::{Column, ReplayOutcome, Table};
 use yew::prelude::*;
 
 use super::strings;

@@ -1,6 +1,6 @@
 //! Goals that the page marks: what a power cut may do, with which steps, and how fast.
 
-use faultline_model::maths::saving::saved_per_second;
+use faultline_model::maths::durability::saved_per_second;
 use faultline_model::storage::power_cut::{Cut, Force, Step};
 
 use super::settings::SavedConfig;

@@ -1,7 +1,7 @@
 //! The lab's labels, and its outcome in sentences.
 
+use faultline_model::maths::durability::{checkpoint_cost, lost_max, lost_mean, saved_per_second};
 use faultline_model::maths::estimates::checkpoint_interval;
-use faultline_model::maths::saving::{checkpoint_cost, lost_max, lost_mean, saved_per_second};
 use faultline_model::storage::power_cut::{Cut, Disk, Fate, Force, Page, Plan, Step, all_disks};
 
 use super::settings::SavedConfig;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use faultline_model::maths::durability::{sample_cost, sample_lost};
 use faultline_model::maths::estimates::checkpoint_interval;
-use faultline_model::maths::saving::{sample_cost, sample_lost};
 use faultline_model::storage::power_cut::{Cut, Plan};
 use yew::prelude::*;
 

@@ -3,7 +3,7 @@
 use faultline_model::checks::Property;
 use faultline_model::decimal::Decimal;
 use faultline_model::protocols::single_leader::Reads;
-use faultline_model::step::{Action, Step};
+use faultline_model::scenario::{Action, Step};
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 

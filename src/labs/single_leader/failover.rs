@@ -1,6 +1,6 @@
 //! What losing the leader costs: counted, and compared with the same steps under other settings.
 
-use faultline_model::step::write_steps;
+use faultline_model::scenario::write_steps;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 

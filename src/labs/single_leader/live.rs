@@ -2,8 +2,8 @@
 //!
 //! Where Ana waits for no follower, the leader sends its log in batches: what was not sent yet dies with it.
 
+use faultline_model::closed_loop::{Phase, play};
 use faultline_model::history::Value;
-use faultline_model::living::{Phase, play};
 use faultline_model::protocols::single_leader::{Batched, Message};
 use faultline_model::tick::Tick;
 

@@ -3,10 +3,10 @@
 use faultline_model::checks::{Past, Property, consistent_prefix, one_leader};
 use faultline_model::counterexample::{Question, Scope};
 use faultline_model::history::Operation;
+use faultline_model::leadership::{Reign, reigns, without_able_leader};
 use faultline_model::maths::latency::Latency;
 use faultline_model::protocols::single_leader::{Failover, SingleLeader};
-use faultline_model::reign::{Reign, reigns, without_able_leader};
-use faultline_model::step::Action;
+use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 

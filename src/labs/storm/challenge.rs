@@ -1,6 +1,6 @@
 //! Goals that the page marks.
 
-use faultline_model::requests::{Recovery, ServiceOutcome, Settings, Trouble};
+use faultline_model::retry_storm::{Recovery, ServiceOutcome, Settings, Trouble};
 use faultline_model::tick::parse_duration;
 
 use super::strings;

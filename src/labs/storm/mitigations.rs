@@ -2,10 +2,10 @@
 //! help: a crowd that does not grow.
 
 use faultline_model::job::Job;
-use faultline_model::maths::interval::Mean;
+use faultline_model::maths::confidence::Mean;
 use faultline_model::maths::storm::telling_end;
-use faultline_model::requests::crowd::{Effort, Rest, update};
-use faultline_model::requests::{Breaker, Order, Pause, Recovery, ServiceJob, Settings};
+use faultline_model::retry_storm::contention::{Effort, Rest, update};
+use faultline_model::retry_storm::{Breaker, Order, Pause, Recovery, ServiceJob, Settings};
 use faultline_model::tick::Tick;
 
 /// How many runs of each there are.

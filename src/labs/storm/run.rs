@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use faultline_model::job;
-use faultline_model::requests::{ServiceJob, ServiceOutcome, Settings};
+use faultline_model::retry_storm::{ServiceJob, ServiceOutcome, Settings};
 use faultline_model::tick::Tick;
 
 use crate::lab_kit::last_result::Newest;

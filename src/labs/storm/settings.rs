@@ -1,6 +1,6 @@
 //! What a run of the lab depends on, a row a setting.
 
-use faultline_model::requests::{Breaker, Order, Pause, Settings, Trouble};
+use faultline_model::retry_storm::{Breaker, Order, Pause, Settings, Trouble};
 use faultline_model::tick::Tick;
 
 use super::strings;

@@ -1,10 +1,10 @@
 //! The lab's labels and sentences.
 
-use faultline_model::maths::interval::Mean;
-use faultline_model::maths::service::Service;
+use faultline_model::maths::capacity::Service;
+use faultline_model::maths::confidence::Mean;
 use faultline_model::maths::storm::{self, Closed};
-use faultline_model::requests::crowd::Rest;
-use faultline_model::requests::{
+use faultline_model::retry_storm::contention::Rest;
+use faultline_model::retry_storm::{
     Breaker, EventKind, Order, Pause, Recovery, SLOT, ServiceOutcome, Settings, Slot, Trouble,
 };
 use faultline_model::tick::Tick;

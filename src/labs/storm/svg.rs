@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::requests::{ServiceOutcome, Settings, Trouble};
+use faultline_model::retry_storm::{ServiceOutcome, Settings, Trouble};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::requests::{ServiceOutcome, Settings};
+use faultline_model::retry_storm::{ServiceOutcome, Settings};
 use yew::prelude::*;
 
 use super::challenge::condition;

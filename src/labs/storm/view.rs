@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::requests::{ServiceJob, ServiceOutcome, Settings};
+use faultline_model::retry_storm::{ServiceJob, ServiceOutcome, Settings};
 use yew::prelude::*;
 
 use super::run::{film, outcome};

@@ -3,7 +3,9 @@
 //! A card stands for a round number of requests. It is hatched once nobody waits for them any more. The chart holds the
 //! whole run; the page shows as much of it as the playhead has reached.
 
-use faultline_model::requests::{EventKind, Recovery, SLOT, SLOTS_IN_SECOND, ServiceOutcome, Settings, Slot, Trouble};
+use faultline_model::retry_storm::{
+    EventKind, Recovery, SLOT, SLOTS_IN_SECOND, ServiceOutcome, Settings, Slot, Trouble,
+};
 use faultline_model::tick::Tick;
 
 use super::strings;

@@ -4,7 +4,7 @@ use faultline_model::history::{Outcome, Value};
 use faultline_model::ids::Endpoint;
 use faultline_model::network::NetworkSetup;
 use faultline_model::protocols::leaderless::{Leaderless, Message, Version};
-use faultline_model::step::parse_steps;
+use faultline_model::scenario::parse_steps;
 use faultline_model::tick::Tick;
 use faultline_model::trace::{Fate, Payload, Trace};
 use faultline_model::world::{Setup, run};

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::recorded::Recorded;
+use faultline_model::run_file::Recorded;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 use web_sys::{Blob, HtmlInputElement};

@@ -16,7 +16,7 @@
 use std::cell::Cell;
 
 use faultline_script::Fault;
-use faultline_script::colour::{Kind, parts};
+use faultline_script::highlight::{Kind, parts};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;

@@ -5,10 +5,10 @@
 //! each has a column of its own, whatever the time between them. That makes it a table with buttons.
 
 use faultline_model::history::{Command, Operation, Outcome};
-use faultline_model::step::Action;
+use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
-use faultline_script::ladder::N_PEOPLE;
+use faultline_script::challenges::N_PEOPLE;
 use faultline_script::transcript::Transcript;
 use yew::prelude::*;
 
@@ -165,8 +165,8 @@ fn deed(action: &Action) -> Option<(String, String)> {
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::step::parse_steps;
-    use faultline_script::ladder::{Scenario, named};
+    use faultline_model::scenario::parse_steps;
+    use faultline_script::challenges::{Scenario, named};
 
     use super::*;
 

@@ -1,7 +1,7 @@
 //! Homework: the challenge with a teacher's own words, first program, promise and run, as a link for students or as an
 //! element for a course page. The link holds all of it; nothing is sent anywhere.
 
-use faultline_script::ladder::{PROMISES, named};
+use faultline_script::challenges::{PROMISES, named};
 use web_sys::HtmlTextAreaElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -88,7 +88,7 @@ pub fn Homework(HomeworkProps { draft }: &HomeworkProps) -> Html {
         let choice = choice.clone();
         move |has_run: bool| set(Choice { has_run, ..(*choice).clone() })
     };
-    let challenge = named(draft.task.challenge.name).unwrap_or(&faultline_script::ladder::LADDER[0]);
+    let challenge = named(draft.task.challenge.name).unwrap_or(&faultline_script::challenges::LADDER[0]);
     let promises = PROMISES.iter().filter(|(_, promise, _)| challenge.can_promise(*promise));
     let promises = promises.map(|(word, promise, goal)| {
         let goal = if *promise == challenge.promise { challenge.goal } else { goal };

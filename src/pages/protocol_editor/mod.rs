@@ -27,12 +27,12 @@ mod worker_client;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use faultline_model::step::Step;
+use faultline_model::scenario::Step;
 use faultline_model::tick::Tick;
 use faultline_script::Fault;
-use faultline_script::ask::{Answer, Question, write};
-use faultline_script::hunt::Hunted;
-use faultline_script::ladder::Scenario;
+use faultline_script::challenges::Scenario;
+use faultline_script::rpc::{Answer, Question, write};
+use faultline_script::search::Hunted;
 use faultline_script::transcript::Transcript;
 use gloo::timers::callback::Timeout;
 use wasm_bindgen::JsValue;

@@ -9,8 +9,8 @@
 //! &seed=7&do=0 write c0 r0 x=1      the run that is shown
 //! ```
 
-use faultline_model::step::{Step, parse_steps, write_steps};
-use faultline_script::ladder::{Challenge, LADDER, N_SERVERS, PROMISES, Scenario, named};
+use faultline_model::scenario::{Step, parse_steps, write_steps};
+use faultline_script::challenges::{Challenge, LADDER, N_SERVERS, PROMISES, Scenario, named};
 use faultline_script::parse::LENGTH_MAX;
 
 use crate::platform::query::{self, Fields, Note, shortened};

@@ -1,6 +1,6 @@
 //! How good a program is, what to do next, and how far somebody has come on the ladder.
 
-use faultline_script::ladder::LADDER;
+use faultline_script::challenges::LADDER;
 use faultline_script::transcript::Transcript;
 use yew::prelude::*;
 
@@ -132,7 +132,7 @@ fn solved(task: &Task) -> Html {
 /// The way through the challenges, with what is solved.
 pub fn ladder(task: &Task, standings: &[Kept]) -> Html {
     let is_current = |name: &str| !task.is_own() && name == task.challenge.name;
-    let step = |(place, challenge): (usize, &'static faultline_script::ladder::Challenge)| {
+    let step = |(place, challenge): (usize, &'static faultline_script::challenges::Challenge)| {
         let query = Task::of(challenge).to_query();
         let current = is_current(challenge.name).then_some("step");
         let kept = standings.get(place);

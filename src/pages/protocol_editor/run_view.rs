@@ -5,10 +5,10 @@ use std::rc::Rc;
 use faultline_model::checks::Property;
 use faultline_model::history::Command;
 use faultline_model::ids::Endpoint;
-use faultline_model::step::{Action, Step, Wait};
+use faultline_model::scenario::{Action, Step, Wait};
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
-use faultline_script::ladder::{Challenge, N_SERVERS};
+use faultline_script::challenges::{Challenge, N_SERVERS};
 use faultline_script::transcript::Transcript;
 use yew::prelude::*;
 

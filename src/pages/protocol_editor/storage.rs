@@ -11,7 +11,7 @@
 //! A task has a key of its own, so that two tabs with two tasks take nothing from each other. A text that a later
 //! version has written is left alone, and what is new stands beside it, under a key that ends in `.v1`.
 
-use faultline_script::ladder::LADDER;
+use faultline_script::challenges::LADDER;
 
 use super::params::Task;
 use crate::platform::browser::IS_LIVE;

@@ -1,7 +1,7 @@
 //! What the page says.
 
-use faultline_script::hunt::{How, Hunted};
-use faultline_script::ladder::Trouble;
+use faultline_script::challenges::Trouble;
+use faultline_script::search::{How, Hunted};
 
 use crate::ui::format::grouped;
 use crate::viz::captions::named;

@@ -7,7 +7,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use faultline_script::ask::Answer;
+use faultline_script::rpc::Answer;
 use gloo::timers::callback::Timeout;
 use wasm_bindgen::JsValue;
 use yew::Callback;
@@ -105,7 +105,7 @@ fn start(inner: &Rc<Inner>) -> Option<Thread> {
 mod within {
     use std::rc::Rc;
 
-    use faultline_script::ask::{UNDERWAY, Workshop};
+    use faultline_script::rpc::{UNDERWAY, Workshop};
     use gloo::timers::callback::Timeout;
 
     use super::{Inner, hear};

@@ -4,7 +4,7 @@
 //! Blank rows are passed over. A quote that is not closed costs its line alone: the lines after it are read again as
 //! rows of their own.
 
-use faultline_model::table::{BadQuote, Form, cell_length, unquote};
+use faultline_model::csv::{BadQuote, Form, cell_length, unquote};
 
 use super::Unread;
 use super::{Fault, Place, TEXT_MAX};

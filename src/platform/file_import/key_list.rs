@@ -3,7 +3,7 @@
 //! A list of the form that the placement lab describes is left to its own reader. Any other table is shown by its
 //! columns, and the reader says which of them has the keys.
 
-use faultline_model::placement::own::{Format, Layout, NUMBERS};
+use faultline_model::placement::key_import::{Format, Layout, NUMBERS};
 
 use super::delimited::{Row, Rows, SEPARATORS};
 use super::encoding;
@@ -99,7 +99,7 @@ fn chosen(rows: &[Row], separator: char, reading: Reading) -> Result<Option<(Lay
 #[cfg(test)]
 mod tests {
     use super::*;
-    use faultline_model::placement::own::Reader;
+    use faultline_model::placement::key_import::Reader;
 
     /// The keys of a list with their reads, or what is asked.
     fn check(bytes: &[u8], part: Option<usize>, expect: &str) {

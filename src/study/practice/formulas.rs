@@ -4,8 +4,8 @@
 //! with numbers in them. `crates/content/src/models.rs` has the same list for authors, and the tests compare them.
 
 use faultline_model::decimal::Decimal;
-use faultline_model::maths::chance::Chance;
-use faultline_model::maths::rhythm::{self, MeanTimes};
+use faultline_model::maths::mtbf::{self, MeanTimes};
+use faultline_model::maths::probability::Chance;
 use faultline_model::maths::{estimates, placement, quorum, staleness, throughput};
 use faultline_model::tick::{Period, Tick, parse_duration};
 
@@ -141,16 +141,16 @@ fn availability_of_repair(args: &Args) -> Option<Value> {
 }
 
 fn mtbf_needed(args: &Args) -> Option<Value> {
-    time(rhythm::at_repair_time(args.share("availability")?, args.time("mttr")?)?.mtbf)
+    time(mtbf::at_repair_time(args.share("availability")?, args.time("mttr")?)?.mtbf)
 }
 
 fn outages(args: &Args) -> Option<Value> {
-    let times: MeanTimes = rhythm::at_repair_time(args.share("availability")?, args.time("mttr")?)?;
-    count(rhythm::outages_per_year(times))
+    let times: MeanTimes = mtbf::at_repair_time(args.share("availability")?, args.time("mttr")?)?;
+    count(mtbf::outages_per_year(times))
 }
 
 fn reliability(args: &Args) -> Option<Value> {
-    share(rhythm::reliability(args.time("mtbf")?, args.time("time")?))
+    share(mtbf::reliability(args.time("mtbf")?, args.time("time")?))
 }
 
 fn k_of_n(args: &Args) -> Option<Value> {

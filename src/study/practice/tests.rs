@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::content::{self, Pack, Unit, plain};
-use faultline_content::models::{Dimension, MODELS as NAMED};
+use faultline_content::formulas::{Dimension, MODELS as NAMED};
 
 /// Every template of the site.
 fn templates() -> Vec<&'static Card> {

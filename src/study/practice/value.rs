@@ -1,6 +1,6 @@
 //! What a numeric question asks for, how it is shown, and how near another value is to it.
 
-use faultline_model::maths::chance::Chance;
+use faultline_model::maths::probability::Chance;
 use faultline_model::tick::Tick;
 
 use crate::content::{Tolerance, Unit};

@@ -2,9 +2,9 @@
 //! can change any of it. Who leads is what the replicas say themselves.
 
 use faultline_model::ids::{Endpoint, MessageId, OpId};
+use faultline_model::leadership::{Reign, reigns};
 use faultline_model::network::each;
-use faultline_model::reign::{Reign, reigns};
-use faultline_model::step::{Action, Links, Step, Wait};
+use faultline_model::scenario::{Action, Links, Step, Wait};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{EventKind, Recording};
 

@@ -9,8 +9,8 @@ use std::rc::Rc;
 use std::sync::atomic::{AtomicU32, Ordering};
 
 use faultline_model::ids::{Endpoint, MessageId};
-use faultline_model::reign::{Reign, reigns};
-use faultline_model::step::Step;
+use faultline_model::leadership::{Reign, reigns};
+use faultline_model::scenario::Step;
 use faultline_model::tick::Tick;
 use faultline_model::trace::{Event, EventKind, Fate, Journey, Recording};
 

@@ -6,7 +6,7 @@ pub mod layout;
 use std::rc::Rc;
 
 use faultline_model::ids::Endpoint;
-use faultline_model::step::ms;
+use faultline_model::scenario::ms;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! How many hits each rule has, at each size: as a job, since a page asks for millions of requests at once.
 
-use super::requests::{Requests, Workload};
+use super::workload::{Requests, Workload};
 use super::{Cache, Rule, cache};
 use crate::job::Job;
 

@@ -18,14 +18,14 @@
 //! Left out: entries of different sizes, writes, several caches, and the cost of a hit.
 
 mod belady;
+pub mod cold_start;
 pub mod hits;
 mod lfu;
-mod line;
-pub mod morning;
-mod queue;
-pub mod requests;
+mod linked_list;
+mod list_policies;
 mod s3fifo;
-pub mod walk;
+pub mod step_through;
+pub mod workload;
 
 /// What a full cache throws out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -76,7 +76,7 @@ pub trait Cache {
 pub fn cache(rule: Rule, room: u32, n_keys: u32, to_come: &[u32]) -> Box<dyn Cache> {
     let room = room.max(1);
     match rule {
-        Rule::Fifo | Rule::Lru | Rule::Clock | Rule::Sieve => Box::new(queue::Queue::new(rule, room, n_keys)),
+        Rule::Fifo | Rule::Lru | Rule::Clock | Rule::Sieve => Box::new(list_policies::Queue::new(rule, room, n_keys)),
         Rule::S3Fifo => Box::new(s3fifo::S3Fifo::new(room, n_keys)),
         Rule::Lfu => Box::new(lfu::Lfu::new(room, n_keys)),
         Rule::Belady => Box::new(belady::Belady::new(room, n_keys, to_come)),
@@ -85,3 +85,5 @@ pub fn cache(rule: Rule, room: u32, n_keys: u32, to_come: &[u32]) -> Box<dyn Cac
 
 #[cfg(test)]
 mod tests;
+
+pub use crate::deprecated::in_caching::*;

@@ -5,7 +5,7 @@
 //! once.
 
 use super::Cache;
-use super::line::Line;
+use super::linked_list::Line;
 
 /// Uses beyond this are not counted.
 const USES_MAX: u8 = 3;

@@ -2,14 +2,14 @@
 
 use proptest::prelude::*;
 
+use super::cold_start::{Cures, MorningOutcome, Site, run};
 use super::hits::count;
-use super::morning::{Cures, MorningOutcome, Site, run};
-use super::requests::{Habit, Workload};
-use super::walk::walk;
+use super::step_through::walk;
+use super::workload::{Habit, Workload};
 use super::{Rule, cache};
 use crate::job::{self, Job};
 use crate::maths::caching::{counted_share, hit_share};
-use crate::maths::interval::Mean;
+use crate::maths::confidence::Mean;
 
 /// Who is thrown out of a full cache, decided by looking at everything: slow, and after the rule's own words.
 #[derive(Default)]

@@ -26,7 +26,7 @@
 //! An addition, withdrawal or increment undoes what it had not found, however much later it comes. A merged set keeps
 //! each addition whose word is in it.
 
-use super::past::has_effect_of;
+use super::write_order::has_effect_of;
 use super::{Kind, Past, Property, Sight, Verdict, Violation};
 use crate::history::{Operation, Value};
 use crate::ids::OpId;
@@ -99,7 +99,7 @@ fn values(held: &[&Holding], write: &Operation) -> Vec<Value> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::notation::{history, holdings, violations};
+    use super::super::test_history::{history, holdings, violations};
     use super::*;
     use expect_test::{Expect, expect};
 

@@ -9,7 +9,7 @@
 
 use super::{Kind, Property, Verdict, Violation};
 use crate::history::{Operation, Outcome};
-use crate::step::Action;
+use crate::scenario::Action;
 use crate::tick::Tick;
 use crate::trace::{Event, EventKind, Recording};
 
@@ -74,10 +74,10 @@ fn crash(recording: &dyn Recording, event: &Event) -> Option<(u8, Tick)> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::notation::{history, violations};
+    use super::super::test_history::{history, violations};
     use super::*;
     use crate::ids::MessageId;
-    use crate::step::{Step, parse_steps};
+    use crate::scenario::{Step, parse_steps};
     use crate::trace::Journey;
     use expect_test::{Expect, expect};
 

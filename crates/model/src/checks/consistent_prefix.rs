@@ -10,7 +10,7 @@
 //! What a write follows from is all that its client had read or made until then, under any key, and what those writes
 //! follow from in turn. A read that goes back under one key is [`super::monotonic_reads`]' affair.
 
-use super::past::has_read;
+use super::write_order::has_read;
 use super::{Kind, Past, Property, Verdict, Violation};
 use crate::history::Operation;
 use crate::ids::OpId;
@@ -138,7 +138,7 @@ impl Set {
 
 #[cfg(test)]
 mod tests {
-    use super::super::notation::violations;
+    use super::super::test_history::violations;
     use super::*;
     use expect_test::{Expect, expect};
 

@@ -53,7 +53,7 @@ fn is_same(left: &[Value], right: &[Value]) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::super::notation::{holdings, violations};
+    use super::super::test_history::{holdings, violations};
     use super::*;
     use expect_test::{Expect, expect};
 

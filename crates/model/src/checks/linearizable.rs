@@ -25,7 +25,7 @@
 //! The search is NP-complete (Gibbons and Korach 1997), so it has limits, and the verdict then is *undecided*: at most
 //! [`OPEN_MAX`] operations of a key at once, as many writes without an answer, and [`SPOTS_MAX`] places.
 
-use super::past::{has_read, is_before};
+use super::write_order::{has_read, is_before};
 use super::{Explanation, Finding, Kind, Past, Property, Reason, Verdict, Violation};
 use super::{monotonic_reads, stale_read};
 use crate::history::{Command, Operation, Outcome, Seen, Value};
@@ -444,7 +444,7 @@ impl Spots {
 
 #[cfg(test)]
 mod tests {
-    use super::super::notation::{history, violations};
+    use super::super::test_history::{history, violations};
     use super::*;
     use expect_test::{Expect, expect};
 

@@ -19,30 +19,31 @@
 
 pub mod acked_write_lost;
 pub mod availability;
+pub mod causal_past;
 pub mod consistent_prefix;
 pub mod converged;
 pub mod linearizable;
 #[cfg(test)]
-mod lost_by_definition;
+mod lost_write_oracle;
 pub mod monotonic_reads;
-#[cfg(test)]
-mod notation;
 pub mod one_leader;
-pub mod past;
 pub mod read_your_writes;
-pub mod sight;
 pub mod stale_read;
+#[cfg(test)]
+mod test_history;
+pub mod write_order;
 
 use std::fmt;
 use std::fmt::Write;
 
-pub use past::Past;
-pub use sight::Sight;
+pub use causal_past::Sight;
+pub use write_order::Past;
 
+pub use crate::deprecated::in_checks::*;
 use crate::history::{Operation, Seen, Value};
 use crate::ids::{OpId, Word};
 use crate::protocol::{Holding, Origin};
-use crate::step::ms;
+use crate::scenario::ms;
 use crate::tick::Tick;
 use crate::trace::Recording;
 
@@ -185,7 +186,7 @@ impl Verdict {
     /// into one order, so what is linearizable takes a read.
     pub fn is_tested(&self, operations: &[Operation]) -> bool {
         let needs_read = self.property == Property::Linearizable;
-        self.n_judged > 0 && (!needs_read || operations.iter().any(past::has_read))
+        self.n_judged > 0 && (!needs_read || operations.iter().any(write_order::has_read))
     }
 }
 

@@ -7,7 +7,7 @@
 //! Which of two concurrent writes is newer is the system's affair, but it must make up its mind: a client that reads
 //! the one, then the other, and then the one again went back once, whichever is newer.
 
-use super::past::{has_read, is_before};
+use super::write_order::{has_read, is_before};
 use super::{Kind, Past, Property, Verdict, Violation};
 use crate::history::{Operation, Seen};
 
@@ -55,7 +55,7 @@ fn left<'a>(read: &Operation, earlier: &[&'a Operation]) -> Option<&'a Operation
 
 #[cfg(test)]
 mod tests {
-    use super::super::notation::violations;
+    use super::super::test_history::violations;
     use super::*;
     use expect_test::{Expect, expect};
 

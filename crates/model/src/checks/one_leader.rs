@@ -10,7 +10,7 @@
 use super::{Kind, Property, Verdict, Violation};
 use crate::history::Operation;
 use crate::ids::Endpoint;
-use crate::reign::{Reign, reigns};
+use crate::leadership::{Reign, reigns};
 use crate::tick::Tick;
 use crate::trace::{EventKind, Recording};
 
@@ -62,7 +62,7 @@ fn acks(recording: &dyn Recording) -> Vec<Ack<'_>> {
 mod tests {
     use super::*;
     use crate::protocols::single_leader::{Failover, SingleLeader};
-    use crate::step::{ms, parse_steps};
+    use crate::scenario::{ms, parse_steps};
     use crate::world::{Setup, run};
     use expect_test::{Expect, expect};
 

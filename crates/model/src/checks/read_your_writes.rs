@@ -4,7 +4,7 @@
 //! data"): a read is served from a state that has in it all that the same client wrote before. Only writes that were
 //! done count, and what other clients wrote may stand in their place. A client's session is the whole run.
 
-use super::past::{has_read, is_before};
+use super::write_order::{has_read, is_before};
 use super::{Kind, Past, Property, Verdict, Violation};
 use crate::history::Operation;
 
@@ -27,7 +27,7 @@ pub fn judge(past: &Past<'_>) -> Verdict {
 
 #[cfg(test)]
 mod tests {
-    use super::super::notation::violations;
+    use super::super::test_history::violations;
     use super::*;
     use expect_test::{Expect, expect};
 

@@ -9,7 +9,7 @@
 //! missing does not make it stale: a register may return either of two concurrent writes. Additions and withdrawals
 //! read first, and are judged by what they saw. To see nothing is older than to see anything.
 
-use super::past::{has_read, is_before};
+use super::write_order::{has_read, is_before};
 use super::{Kind, Past, Property, Verdict, Violation};
 use crate::history::Operation;
 
@@ -33,7 +33,7 @@ pub(super) fn missed<'a>(past: &Past<'a>, read: &Operation) -> Option<&'a Operat
 
 #[cfg(test)]
 mod tests {
-    use super::super::notation::violations;
+    use super::super::test_history::violations;
     use super::*;
     use expect_test::{Expect, expect};
 

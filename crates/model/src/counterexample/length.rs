@@ -1,7 +1,7 @@
 //! How long a run is that somebody made by hand, counted as the search counts its own.
 
 use super::Counterexample;
-use crate::step::Action;
+use crate::scenario::Action;
 use crate::trace::{EventKind, Recording};
 
 /// How many requests and faults a run has, and how many messages were late. The shorter of two runs is the smaller one.
@@ -28,7 +28,7 @@ impl Counterexample {
 mod tests {
     use super::length;
     use crate::protocols::leaderless::Leaderless;
-    use crate::step::parse_steps;
+    use crate::scenario::parse_steps;
     use crate::world::{Setup, run};
 
     #[test]

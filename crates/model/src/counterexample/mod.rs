@@ -28,32 +28,32 @@
 //!
 //! The tests try all stories of small scopes without leaving anything out, and compare.
 
-mod judge;
-mod known;
+mod check;
+mod deep_search;
 mod length;
-mod long;
-mod print;
-mod rest;
-mod servers;
-mod story;
+mod quiescent;
+mod schedule;
+mod state_hash;
+mod symmetry;
+mod visited;
 
 use std::collections::{BTreeMap, VecDeque};
 use std::fmt::Debug;
 use std::ops::ControlFlow;
 
-use known::Known;
+use deep_search::GoOn;
+pub use deep_search::Long;
 pub use length::length;
-use long::GoOn;
-pub use long::Long;
-pub use story::Scope;
-use story::{Cost, Next, Story, after};
+pub use schedule::Scope;
+use schedule::{Cost, Next, Story, after};
+use visited::Known;
 
 use crate::checks::Property;
 use crate::history::Operation;
 use crate::ids::{CLIENTS_MAX, Endpoint};
 use crate::job::Job;
 use crate::protocol::Protocol;
-use crate::step::{AT_MAX, Action, Step, Wait};
+use crate::scenario::{AT_MAX, Action, Step, Wait};
 use crate::tick::Tick;
 use crate::trace::{EventKind, Trace};
 use crate::world::{Run, Setup, TIME_MAX, World, run};
@@ -121,7 +121,7 @@ impl<P: Protocol<Replica: Debug>> Search<P> {
     /// Begins with nothing.
     pub fn new(mut question: Question<P>) -> Search<P> {
         let scope = &mut question.scope;
-        if question.long.is_some() && long::is_suited(question.property) && scope.n_steps >= N_STEPS_SHORT {
+        if question.long.is_some() && deep_search::is_suited(question.property) && scope.n_steps >= N_STEPS_SHORT {
             let has_reads = question.property != Property::NoAckedWriteLost;
             let n_more = if has_reads { N_STEPS_MORE.1 } else { N_STEPS_MORE.0 };
             (scope.n_late, scope.n_long) = (scope.n_steps - N_STEPS_SHORT + 1, scope.n_steps + n_more);
@@ -161,16 +161,16 @@ impl<P: Protocol<Replica: Debug>> Search<P> {
     /// Runs a story, and puts those that go on from it behind the others. Gives it if it breaks the promise.
     fn try_story(&mut self, story: &Story) -> Option<Counterexample> {
         self.n_runs += 1;
-        let (question, is_early) = (&self.question, judge::is_early(self.question.property));
+        let (question, is_early) = (&self.question, check::is_early(self.question.property));
         let setup = question.setup_with(story.steps(question.setup.n_replicas));
         let mut world = World::new(&question.protocol, &setup);
         world.advance_until_calm();
-        let is_broken = is_early && judge::is_broken(question.property, world.trace());
+        let is_broken = is_early && check::is_broken(question.property, world.trace());
         let mut next = Next { question, story, stories: Vec::new() };
         next.with_late(world.trace());
         // After the last step only what is late can change anything that is seen early.
         let is_over = is_early && story.n_steps == question.scope.n_steps;
-        let is_new = is_over || self.known.insert(print::fingerprint(&world, story.standing()));
+        let is_new = is_over || self.known.insert(state_hash::fingerprint(&world, story.standing()));
         let moments = if is_new { moments(&mut world, story.is_troubled(), is_over) } else { Vec::new() };
         if is_broken || !is_early && story.has_asked_enough(question.property) {
             let found = match story.is_mended() {
@@ -210,7 +210,7 @@ impl<P: Protocol> Question<P> {
 
     /// The story of a run that is over, if the promise is broken in it.
     fn judged(&self, story: &Story, done: Run<P>) -> Option<Counterexample> {
-        if !judge::is_violated(self.property, &self.protocol, &done, self.n_homes) {
+        if !check::is_violated(self.property, &self.protocol, &done, self.n_homes) {
             return None;
         }
         let Trace { steps, journeys, operations, .. } = done.trace;
@@ -273,7 +273,7 @@ fn moments<P: Protocol>(world: &mut World<'_, P>, is_troubled: bool, is_over: bo
     let calm = trace.events.last().map_or(Tick::ZERO, |event| event.at);
     let last = trace.events.iter().rfind(|event| matches!(event.what, EventKind::Step(_))).map_or(calm, |step| step.at);
     let is_underway = |at: Tick| {
-        let news = story::sent(trace, 0).into_iter().filter(|(_, is_reply)| !is_reply);
+        let news = schedule::sent(trace, 0).into_iter().filter(|(_, is_reply)| !is_reply);
         news.map(|(message, _)| trace.journeys[message.0 as usize]).any(|it| it.sent <= at && it.due > after(at))
     };
     let mut moments = Vec::new();

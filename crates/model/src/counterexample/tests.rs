@@ -1,7 +1,7 @@
 //! What is found, against all stories of small scopes.
 
-use super::rest::{Cluster, Rest};
-use super::story::Move;
+use super::quiescent::{Cluster, Rest};
+use super::schedule::Move;
 use super::*;
 use crate::history::Command;
 use crate::ids::MessageId;
@@ -10,7 +10,7 @@ use crate::maths::latency::Latency;
 use crate::network::NetworkSetup;
 use crate::protocols::leaderless::Leaderless;
 use crate::protocols::raft::{Raft, Rule, Rules};
-use crate::step::{Action, Wait, parse_steps, write_steps};
+use crate::scenario::{Action, Wait, parse_steps, write_steps};
 use expect_test::{Expect, expect};
 
 /// The quorum lab's settings.
@@ -131,7 +131,7 @@ impl<P: Protocol> Everything<'_, P> {
         let steps = story.iter().cloned().chain(ends).collect();
         let question = self.question;
         let done = run(&question.protocol, &question.setup_with(steps));
-        judge::is_violated(question.property, &question.protocol, &done, question.n_homes)
+        check::is_violated(question.property, &question.protocol, &done, question.n_homes)
     }
 }
 
@@ -292,7 +292,7 @@ fn figure_eight_of_the_raft_paper_is_found_from_the_rule_that_is_off() {
 fn the_digest_of_a_raft_server_tells_apart_what_printing_does() {
     use std::collections::BTreeSet;
 
-    use super::print::printed;
+    use super::state_hash::printed;
     use crate::protocols::raft::Replica;
 
     fn walk(cluster: &Cluster<'_, Raft>, rest: &Rest<Raft>, n_left: u8, meet: &mut dyn FnMut(&Replica)) {

@@ -11,11 +11,11 @@
 use std::fmt;
 
 use super::bdd::{Bdd, DOWN, Ref, TooLarge, UP};
-use super::chance::Chance;
-use super::processes::{Process, Processes};
+use super::failure_processes::{Process, Processes};
+use super::probability::Chance;
+use crate::block_diagram::structure::Op;
+use crate::block_diagram::{Diagram, Name, REPLICAS_MAX, Structure};
 use crate::decimal::Decimal;
-use crate::diagram::structure::Op;
-use crate::diagram::{Diagram, Name, REPLICAS_MAX, Structure};
 use crate::tick::Tick;
 
 /// The share β of a redundant component's unavailability that strikes its redundant siblings at the same time.

@@ -12,8 +12,8 @@
 
 use std::fmt;
 
-use super::chance::Chance;
 use super::memo::Memo;
+use super::probability::Chance;
 
 /// The greatest number of nodes built for one diagram, and (times four) of remembered steps.
 pub const NODES_MAX: usize = 50_000;

@@ -9,8 +9,8 @@
 //! - LFU, once it has counted for long: the most popular keys.
 //! - A key with a time to live T that is read λ times a second: λT/(1 + λT), as each miss is followed by λT hits.
 
-use super::interval::Mean;
-use super::work::waited;
+use super::confidence::Mean;
+use super::service_time::waited;
 use super::zipf;
 use crate::caching::Rule;
 use crate::caching::hits::Counted;

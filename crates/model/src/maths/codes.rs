@@ -4,8 +4,8 @@
 //! only on a sum of 8 bits ([`counts`]). CRC-32 and Reed–Solomon are exact up to as many bits as they promise. Beyond
 //! that, random ways are tried.
 
-use crate::codes::{Block, CheckOutcome, Code, N_BITS, crc, hamming};
-use crate::maths::interval::Share;
+use crate::error_codes::{Block, CheckOutcome, Code, N_BITS, crc, hamming};
+use crate::maths::confidence::Share;
 use crate::prng::stream;
 use rand_xoshiro::rand_core::Rng;
 
@@ -131,7 +131,7 @@ fn sampled(code: Code, message: u64, n_flips: u32, n_lost: u32) -> Parts {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::codes::CODES;
+    use crate::error_codes::CODES;
 
     const SENT: u64 = u64::from_be_bytes(*b"Pay $100");
 

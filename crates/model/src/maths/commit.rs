@@ -5,8 +5,8 @@
 //! the rate times that span. If transactions begin at random, the number is Poisson's, so there is at least one with
 //! probability 1 − e^(−mean). [`sample`] lets transactions begin at random and crashes the coordinator.
 
-use crate::maths::interval::{Mean, Share};
-use crate::maths::work::waited;
+use crate::maths::confidence::{Mean, Share};
+use crate::maths::service_time::waited;
 use crate::prng::stream;
 use crate::tick::Tick;
 

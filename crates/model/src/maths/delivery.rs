@@ -5,8 +5,8 @@
 //! has seen them. If work takes an exponential time of mean m, a second server gets the message with probability
 //! e^(−hidden/m). Simulated messages stand beside both formulae, so that they are held against something independent.
 
-use crate::maths::interval::{Mean, Share};
-use crate::maths::work::waited;
+use crate::maths::confidence::{Mean, Share};
+use crate::maths::service_time::waited;
 use crate::prng::{stream, uniform_53};
 use crate::tick::Tick;
 

@@ -18,7 +18,7 @@ mod tests {
     use rand_xoshiro::rand_core::Rng;
 
     use super::*;
-    use crate::maths::interval::Share;
+    use crate::maths::confidence::Share;
     use crate::prng::stream;
 
     #[test]

@@ -5,7 +5,7 @@
 //!
 //! Left out: what the simulators of this package do better. These are means and limits, not distributions.
 
-use super::chance::Chance;
+use super::probability::Chance;
 use crate::tick::Tick;
 
 const SECOND_US: f64 = 1_000_000.0;

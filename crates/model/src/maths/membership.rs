@@ -3,7 +3,7 @@
 //! The times of SWIM are those of HashiCorp's memberlist (`util.go` and `suspicion.go`): a suspicion lasts longer in a
 //! larger cluster, and much longer while nobody confirms it. φ is that of Hayashibara and others (2004).
 
-use super::chance::Chance;
+use super::probability::Chance;
 use crate::tick::Tick;
 
 /// How much longer a suspicion lasts that nobody confirms.

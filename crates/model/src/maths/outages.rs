@@ -16,11 +16,11 @@
 use std::fmt;
 
 use super::availability::CommonCause;
-use super::chance::Chance;
-use super::interval::{Interval, N_OUTAGES_ROUGH};
-use super::processes::{Process, Processes};
-use crate::diagram::structure::Op;
-use crate::diagram::{Diagram, Instance, Structure};
+use super::confidence::{Interval, N_OUTAGES_ROUGH};
+use super::failure_processes::{Process, Processes};
+use super::probability::Chance;
+use crate::block_diagram::structure::Op;
+use crate::block_diagram::{Diagram, Instance, Structure};
 use crate::prng::{self, Fnv1a, Stream};
 use crate::tick::Tick;
 

@@ -14,7 +14,7 @@
 //! lists of a and b slots, of which lcm(a, b) remainders are equally frequent.
 
 use crate::job::Job;
-use crate::maths::interval::Mean;
+use crate::maths::confidence::Mean;
 use crate::placement::rebalance::{Change, Fault, Plan, Scheme, Setup, plan};
 use crate::placement::ring::Node;
 use crate::prng::{Fnv1a, short_name};

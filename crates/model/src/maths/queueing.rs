@@ -16,8 +16,8 @@
 
 use std::fmt;
 
-use super::interval::Mean;
-use super::work::variation;
+use super::confidence::Mean;
+use super::service_time::variation;
 use crate::queueing::{Paced, QueueOutcome, Rule, Setup, Work};
 use crate::tick::Tick;
 

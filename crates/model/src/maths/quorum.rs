@@ -8,8 +8,8 @@
 //! Left out: sloppy quorums, which count nodes that hold no copy; failures that come together (for those, see the
 //! common cause of [`super::availability`]).
 
-use super::chance::Chance;
-use super::interval::Share;
+use super::confidence::Share;
+use super::probability::Chance;
 use crate::prng::{self, Stream};
 
 /// The greatest number of replicas N.

@@ -8,8 +8,8 @@
 //! Left out: time. In Dynamo's style a write goes to all N and only waits for W, so that soon after it nearly every
 //! read is current; that is [`super::wars`]. This is the floor that remains if nothing spreads.
 
-use super::chance::Chance;
-use super::interval::Share;
+use super::confidence::Share;
+use super::probability::Chance;
 use crate::prng::{self, Stream};
 use rand_xoshiro::rand_core::Rng;
 

@@ -8,7 +8,7 @@
 //! These are means of a steady flow. Near the edges chance decides, which the simulation beside them shows.
 
 use super::estimates::{drain_time, in_flight};
-use crate::requests::{Order, PAUSE, Pause, SAVED_FOR, Settings, Trouble};
+use crate::retry_storm::{Order, PAUSE, Pause, SAVED_FOR, Settings, Trouble};
 use crate::tick::Tick;
 
 /// What the formulae say of a run.
@@ -102,10 +102,10 @@ pub fn calls_until_row(failing: f64, n: u32) -> f64 {
 mod tests {
     use super::*;
     use crate::job;
-    use crate::maths::interval::{Mean, wilson};
-    use crate::requests::breaker::{State, Switch};
-    use crate::requests::crowd::{Effort, Rest, update};
-    use crate::requests::{Breaker, EventKind, Recovery, ServiceJob};
+    use crate::maths::confidence::{Mean, wilson};
+    use crate::retry_storm::breaker::{State, Switch};
+    use crate::retry_storm::contention::{Effort, Rest, update};
+    use crate::retry_storm::{Breaker, EventKind, Recovery, ServiceJob};
 
     const N_RUNS: u64 = 20;
     /// Long enough for all that come back at all.

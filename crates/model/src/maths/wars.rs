@@ -20,7 +20,7 @@
 //! and nothing else spreads the write: no read repair, no hints, no anti-entropy. For [`Latency::Wan`], replica 0 is in
 //! the coordinator's data centre and all others are not; [`Samples::consistent_anywhere`] lets the reader be elsewhere.
 
-use super::interval::Share;
+use super::confidence::Share;
 use super::latency::{Latency, Leg, REMOTE_MS};
 use super::quorum::N_MAX;
 use crate::decimal::Decimal;
@@ -402,7 +402,7 @@ impl Sorted {
 mod tests {
     use expect_test::expect;
 
-    use super::super::chance::Chance;
+    use super::super::probability::Chance;
     use super::*;
     use crate::prng::uniform_53;
     use crate::tick::Tick;

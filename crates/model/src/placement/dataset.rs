@@ -15,9 +15,9 @@
 
 use rand_xoshiro::rand_core::Rng;
 
-use super::calendar::{self, DAY_S, put};
 use super::keys::Keys;
 use super::shuffle::Shuffle;
+use super::timestamps::{self, DAY_S, put};
 use crate::job::Job;
 use crate::prng::{self, Stream};
 
@@ -157,7 +157,7 @@ impl Maker {
             Maker::Posts(posts) => posts.push(at, keys),
             Maker::Sensors => {
                 let mut key = *b"2026-00-00T00:00:00/sensor-00";
-                key[..19].copy_from_slice(&calendar::text(SENSORS_START_S + at / N_SENSORS * SENSORS_STEP_S));
+                key[..19].copy_from_slice(&timestamps::text(SENSORS_START_S + at / N_SENSORS * SENSORS_STEP_S));
                 put(&mut key[27..], at % N_SENSORS);
                 keys.push(&key);
             }
@@ -196,7 +196,7 @@ impl Posts {
         let second = start + below(&mut self.stream, u64::from(end - start)) as u32;
         let mut key = *b"user-0000/2026-00-00T00:00:00";
         put(&mut key[5..9], self.order.at(rank as u32));
-        key[10..].copy_from_slice(&calendar::text(second));
+        key[10..].copy_from_slice(&timestamps::text(second));
         keys.push(&key);
     }
 }

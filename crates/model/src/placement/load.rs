@@ -18,7 +18,7 @@ use super::dataset::DataKind;
 use super::keys::Keys;
 use super::strategy::{Nodes, Placer, Strategy};
 use crate::job::Job;
-use crate::maths::evenness;
+use crate::maths::load_skew;
 
 /// Records and the requests of a day for them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -141,7 +141,7 @@ fn sum(loads: &[Load]) -> Load {
 /// A node of weight 0 should have nothing and is left out of the variation; shards are never put on one.
 pub fn skew(loads: &[u64], nodes: &Nodes) -> Skew {
     let total: u128 = loads.iter().map(|&load| u128::from(load)).sum();
-    let mut skew = Skew { cv_ppm: evenness::cv_ppm(loads, nodes.weights()), ..Skew::default() };
+    let mut skew = Skew { cv_ppm: load_skew::cv_ppm(loads, nodes.weights()), ..Skew::default() };
     for (node, (&load, &weight)) in loads.iter().zip(nodes.weights()).enumerate() {
         let relative = u128::from(load) * u128::from(nodes.weight()) * 1000;
         let permille = relative.checked_div(total * u128::from(weight)).unwrap_or(0) as u64;

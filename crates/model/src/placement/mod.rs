@@ -15,14 +15,14 @@
 //!   [`routing`] (who knows where a shard is by then).
 
 pub mod access;
-pub mod calendar;
 pub mod dataset;
+pub mod fan_out;
 pub mod hash;
 pub mod jump;
+pub mod key_import;
 pub mod keys;
 pub mod load;
 pub mod overload;
-pub mod own;
 pub mod rebalance;
 pub mod rendezvous;
 pub mod ring;
@@ -31,4 +31,6 @@ pub mod salt;
 pub mod shuffle;
 pub mod sizing;
 pub mod strategy;
-pub mod touch;
+pub mod timestamps;
+
+pub use crate::deprecated::in_placement::*;

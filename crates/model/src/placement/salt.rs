@@ -22,10 +22,10 @@
 use std::rc::Rc;
 
 use super::access::first_part;
-use super::calendar::put;
 use super::dataset::{DataKind, N_POSTERS_MAX, N_SENSORS, poster};
 use super::load::{Data, Load, ShardLoads};
 use super::strategy::Placer;
+use super::timestamps::put;
 use crate::job::Job;
 
 /// The most names that are salted.

@@ -19,10 +19,10 @@ use std::ops::Range;
 
 use rand_xoshiro::rand_core::Rng;
 
-use super::calendar::{self, YEAR_S};
 use super::dataset::{DataKind, N_POSTERS_MAX};
 use super::keys::Keys;
 use super::shuffle::Shuffle;
+use super::timestamps::{self, YEAR_S};
 use crate::prng::{self, Fnv1a};
 
 /// The most shards.
@@ -92,7 +92,7 @@ impl Space {
     fn at(self, part: u64, all: u64) -> Vec<u8> {
         let numbered = |text: &[u8], n_digits: usize, size: u64| {
             let mut key = text.to_vec();
-            calendar::put(&mut key[text.len() - n_digits..], (size * part / all) as u32);
+            timestamps::put(&mut key[text.len() - n_digits..], (size * part / all) as u32);
             key
         };
         let spelled = |first: u8, n_letters: u64, length: u32| {
@@ -102,7 +102,7 @@ impl Space {
         match self {
             Space::UserIds => numbered(b"user-00000000", 8, 100_000_000),
             Space::Posters => numbered(b"user-0000", 4, N_POSTERS_MAX.into()),
-            Space::Year => calendar::text((u64::from(YEAR_S) * part / all) as u32).to_vec(),
+            Space::Year => timestamps::text((u64::from(YEAR_S) * part / all) as u32).to_vec(),
             Space::Letters => spelled(b'a', 26, 3),
             Space::Printable => spelled(b' ', 95, 2),
         }

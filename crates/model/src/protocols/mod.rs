@@ -1,10 +1,12 @@
 //! The replication protocols, a chapter each.
 
-pub mod consensus;
+pub mod caspaxos;
+pub mod counter_crdt;
 pub mod leaderless;
 pub mod membership;
 pub mod multi_leader;
 pub mod raft;
 pub mod single_leader;
-pub mod tally;
 pub mod versions;
+
+pub use crate::deprecated::in_protocols::*;

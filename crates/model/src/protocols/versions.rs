@@ -11,7 +11,7 @@ use std::rc::Rc;
 
 use crate::history::{Seen, Value};
 use crate::ids::OpId;
-use crate::protocols::tally::Tally;
+use crate::protocols::counter_crdt::Tally;
 use crate::version::{Dot, Stamp, VersionVector};
 
 /// What to do with values that do not replace each other.

@@ -15,17 +15,18 @@
 //!
 //! Left out: retries, time-outs, priorities, queues with a limit, and requests that visit several services.
 
-pub mod limits;
+mod histogram;
+pub mod rate_limit;
 mod simulation;
-mod times;
 
 use rand_xoshiro::rand_core::Rng;
 
 use crate::prng::{Stream, short_name, stream};
 use crate::tick::Tick;
 
+pub use crate::deprecated::in_queueing::*;
+pub use histogram::Times;
 pub use simulation::Simulation;
-pub use times::Times;
 
 /// The most queues, and the most servers of a queue.
 pub const SERVERS_MAX: u16 = 100;

@@ -5,7 +5,7 @@ use std::collections::BinaryHeap;
 
 use super::{Batch, N_BATCHES, N_MOMENTS, Paced, QueueOutcome, Request, Rule, Setup, WINDOW_SERVICES, any_below};
 use crate::job::Job;
-use crate::maths::work::{drawn, exponential};
+use crate::maths::service_time::{drawn, exponential};
 use crate::prng::{Fnv1a, Stream, stream};
 use crate::tick::Tick;
 

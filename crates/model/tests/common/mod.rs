@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use faultline_model::block_diagram::{Block, Diagram, Name, Spec};
 use faultline_model::decimal::Decimal;
-use faultline_model::diagram::{Block, Diagram, Name, Spec};
 use faultline_model::tick::{Period, Tick};
 use proptest::prelude::*;
 

@@ -44,7 +44,7 @@ challenges! {
     vote_only_once
 }
 
-use faultline_script::ladder::{Challenge, Judged, named};
+use faultline_script::challenges::{Challenge, Judged, named};
 
 fn challenge(module: &str) -> &'static Challenge {
     named(&module.replace('_', "-")).expect("each file has the name of a challenge")

@@ -8,7 +8,7 @@ use faultline_model::cluster::Cluster;
 use faultline_model::ids::Word;
 use faultline_model::maths::latency::Leg;
 use faultline_model::protocol::{Holding, Outbox, Protocol, Request};
-use faultline_script::ladder::Judged;
+use faultline_script::challenges::Judged;
 
 use crate::kit::{Copy, found, saved, written};
 

@@ -9,7 +9,7 @@ use faultline_model::ids::Word;
 use faultline_model::maths::latency::Leg;
 use faultline_model::protocol::{Holding, Outbox, Protocol, Request};
 use faultline_model::tick::Tick;
-use faultline_script::ladder::Judged;
+use faultline_script::challenges::Judged;
 
 use crate::kit::{Copy, found, saved, written};
 

@@ -171,7 +171,7 @@ pub mod testing {
     use faultline_model::counterexample::{Question, Scope, Search, length};
     use faultline_model::job;
     use faultline_model::protocol::Protocol;
-    use faultline_model::step::write_steps;
+    use faultline_model::scenario::write_steps;
 
     use crate::content::plain;
     use crate::lab_kit::sim::Experiment;

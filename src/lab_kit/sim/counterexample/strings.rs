@@ -4,7 +4,7 @@ use faultline_model::checks::Property;
 use faultline_model::counterexample::{Answer, Counterexample};
 use faultline_model::history::{Command, Operation, Outcome};
 use faultline_model::ids::Endpoint;
-use faultline_model::step::{Action, Links, Step, Wait};
+use faultline_model::scenario::{Action, Links, Step, Wait};
 
 use crate::lab_kit::sim::strings::property;
 use crate::platform::jobs::Words;

@@ -8,7 +8,7 @@ mod tabs;
 
 use std::rc::Rc;
 
-use faultline_model::step::Action;
+use faultline_model::scenario::Action;
 use yew::prelude::*;
 
 use self::system::use_messages;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::step::Step;
+use faultline_model::scenario::Step;
 use yew::prelude::*;
 
 use super::{Scene, System, fingerprint};

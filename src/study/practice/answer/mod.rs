@@ -13,7 +13,7 @@
 
 mod numeral;
 
-use faultline_model::maths::chance::Chance;
+use faultline_model::maths::probability::Chance;
 use faultline_model::tick::Tick;
 
 use self::numeral::{Number, number, ratio};

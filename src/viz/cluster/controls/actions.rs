@@ -2,7 +2,7 @@
 
 use faultline_model::history::{Command, Value};
 use faultline_model::ids::{Endpoint, MessageId, Word};
-use faultline_model::step::{Action, Ask, Links, Wait};
+use faultline_model::scenario::{Action, Ask, Links, Wait};
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! A cut that is being drawn: every endpoint stands on one of two sides.
 
 use faultline_model::ids::{CLIENTS_MAX, Endpoint};
-use faultline_model::step::{Action, Links};
+use faultline_model::scenario::{Action, Links};
 use yew::prelude::*;
 
 use super::Desk;

@@ -5,7 +5,7 @@ use std::hint::black_box;
 use faultline_model::maths::latency::Latency;
 use faultline_model::network::NetworkSetup;
 use faultline_model::protocols::leaderless::Leaderless;
-use faultline_model::step::parse_steps;
+use faultline_model::scenario::parse_steps;
 use faultline_model::tick::Tick;
 use faultline_model::world::{Setup, run};
 

@@ -2,7 +2,7 @@
 
 use std::hint::black_box;
 
-use faultline_model::diagram::Diagram;
+use faultline_model::block_diagram::Diagram;
 use faultline_model::maths::availability::{CommonCause, evaluate};
 
 const N_EVALUATIONS: usize = 100;

@@ -1,5 +1,5 @@
 //! Simulates the great load with the leaderless protocol; counts deliveries.
 
 fn main() {
-    model_bench::measure(|| faultline_model::workload::leaderless(1).n_deliveries);
+    model_bench::measure(|| faultline_model::bench_workload::leaderless(1).n_deliveries);
 }

@@ -1,5 +1,5 @@
 //! Simulates the great load with Raft; counts deliveries.
 
 fn main() {
-    model_bench::measure(|| faultline_model::workload::raft(1).n_deliveries);
+    model_bench::measure(|| faultline_model::bench_workload::raft(1).n_deliveries);
 }

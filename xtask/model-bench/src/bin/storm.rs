@@ -4,7 +4,7 @@
 use std::hint::black_box;
 
 use faultline_model::job;
-use faultline_model::requests::{ServiceJob, Settings};
+use faultline_model::retry_storm::{ServiceJob, Settings};
 use faultline_model::tick::Tick;
 
 const END_S: u64 = 136;
@@ -17,7 +17,7 @@ fn main() {
             let outcome = job::run(ServiceJob::new(&Settings { seed, ..settings }));
             outcome.sum(|slot| slot.n_waiting) as f64 / outcome.slots.len() as f64
         });
-        let mean = faultline_model::maths::interval::Mean::of(waiting).expect("there are several runs");
+        let mean = faultline_model::maths::confidence::Mean::of(waiting).expect("there are several runs");
         println!("seconds {END_S}\nmean {}\nhalf {}", mean.value, mean.half);
     }
     model_bench::measure(|| {

@@ -1,6 +1,6 @@
 //! What a plan comes to: how the keys lie before and after each change, and what moved between.
 
-use crate::maths::evenness::cv_ppm;
+use crate::maths::load_skew::cv_ppm;
 use crate::placement::rebalance::Change;
 use crate::placement::ring::{Arc, Handover, Node};
 use crate::prng::{Fnv1a, short_name};

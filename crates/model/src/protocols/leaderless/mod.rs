@@ -15,7 +15,7 @@
 //! Left out: rings and membership (all keys have the same preference list), Merkle trees (digests are compared key by
 //! key), failure detectors (a replica is taken for down when it does not answer in time), and deletions.
 
-mod background;
+mod anti_entropy;
 mod coordinate;
 mod message;
 

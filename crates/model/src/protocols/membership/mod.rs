@@ -16,24 +16,25 @@
 //! Left out: joining and leaving, the exchange of whole member lists, Lifeguard's doubts of a node about itself, the
 //! second try over TCP, and the limit on the size of a message.
 
-mod beats;
-mod beliefs;
-pub mod crowd;
 mod gossip;
+mod heartbeat;
+pub mod large_cluster;
 mod message;
 mod probe;
+mod views;
 
-pub use beliefs::{Alarm, Beliefs, Change, Death};
 pub use message::{Message, News, Note};
+pub use views::{Alarm, Beliefs, Change, Death};
 
+pub use crate::deprecated::in_protocols_membership::*;
 use crate::history::Value;
 use crate::ids::OpId;
 use crate::maths::latency::Leg;
 use crate::maths::membership::{Intervals, shortest_suspicion, surprise};
 use crate::protocol::{Holding, Outbox, Protocol, Request};
 use crate::tick::Tick;
-use beats::Watch;
 use gossip::Rumour;
+use heartbeat::Watch;
 use probe::{Probe, Relay};
 
 /// The protocol's configuration.

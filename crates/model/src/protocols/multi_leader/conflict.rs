@@ -17,7 +17,7 @@ use super::versions::{self, Conflicts, Version, Versions};
 use super::{Entry, Item, MultiLeader, Note, Replica};
 use crate::history::{Command, Outcome, Value};
 use crate::protocol::{Answer, Origin, Outbox, Request};
-use crate::protocols::tally::Tally;
+use crate::protocols::counter_crdt::Tally;
 use crate::version::{Dot, Stamp, VersionVector};
 
 /// What a write is made from.

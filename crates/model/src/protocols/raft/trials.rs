@@ -9,10 +9,10 @@
 use std::ops::Range;
 
 use super::Raft;
-use crate::faults::{END, faults};
 use crate::ids::Word;
 use crate::job::Job;
-use crate::step::{Action, Ask, Repeat, Step};
+use crate::random_faults::{END, faults};
+use crate::scenario::{Action, Ask, Repeat, Step};
 use crate::tick::Tick;
 use crate::world::{Run, Setup, run};
 

@@ -124,7 +124,7 @@ impl Protocol for Batched {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::step::parse_steps;
+    use crate::scenario::parse_steps;
     use crate::world::{Setup, run};
 
     /// What c1 reads at r1 after the leader has crashed, 5 ms after a write was done.

@@ -8,7 +8,7 @@ use super::{Entry, Term};
 use crate::history::{Command, Value};
 use crate::ids::Word;
 use crate::protocol::Request;
-use crate::step::ms;
+use crate::scenario::ms;
 use crate::tick::Tick;
 
 /// What replicas send each other.

@@ -1,0 +1,158 @@
+//! Faults by chance: servers that crash or are cut off, again and again, and in the end all is mended.
+//!
+//! Each server works for 0.1 to 0.5 seconds, and then it is down or cut off for 0.1 to 1.1 seconds. Two of five faults
+//! are crashes. After four seconds everything works again. Equal seeds give equal faults, so whoever finds a run that
+//! breaks a promise has it for good. How many runs break one depends on these faults as much as on the protocol.
+
+use rand_xoshiro::rand_core::Rng;
+
+use crate::ids::Endpoint;
+use crate::prng::{Stream, stream};
+use crate::scenario::{Action, Links, Step};
+use crate::tick::Tick;
+
+/// When the last fault is mended.
+pub const END: Tick = Tick(4_000_000);
+/// How long a server works until its next fault, at least and at most.
+const SOUND: (Tick, Tick) = (Tick(100_000), Tick(500_000));
+/// How long it is down or cut off, at least and at most.
+const FAULTY: (Tick, Tick) = (Tick(100_000), Tick(1_100_000));
+/// Of a hundred faults, so many are crashes.
+const CRASHES_PERCENT: u64 = 40;
+
+/// The faults of a seed, as steps for a run with so many servers.
+///
+/// ```
+/// use faultline_model::prelude::*;
+///
+/// let cluster = Raft::new(3);
+/// let mut setup = Setup::of(&cluster, "0..3900/100 increment c0 likes=1; 5500 read c1 likes")?;
+/// setup.steps.extend(faults(7, 3));
+/// let run = run(&cluster, &setup);
+/// assert!(run.judge(&cluster)[0].holds()); // no confirmed like is lost
+/// # Ok::<(), SetupError>(())
+/// ```
+pub fn faults(seed: u64, n_replicas: u8) -> Vec<Step> {
+    let all = drawn(seed, n_replicas);
+    let steps = all.iter().flat_map(|fault| fault.steps(n_replicas, &all));
+    steps.chain([Step::once(END, Action::Heal(None))]).collect()
+}
+
+fn drawn(seed: u64, n_replicas: u8) -> Vec<Fault> {
+    let mut luck = stream(seed, "faults", "");
+    (0..n_replicas).flat_map(|replica| of_one(replica, &mut luck)).collect()
+}
+
+/// A time during which a server is down or cut off from all others.
+struct Fault {
+    replica: u8,
+    is_crash: bool,
+    from: Tick,
+    to: Tick,
+}
+
+/// The faults of a server, each mended before the next.
+fn of_one(replica: u8, luck: &mut Stream) -> Vec<Fault> {
+    let (mut faults, mut at) = (Vec::new(), Tick::ZERO);
+    loop {
+        let from = at + between(SOUND, luck);
+        if from >= END {
+            return faults;
+        }
+        let to = (from + between(FAULTY, luck)).min(END);
+        faults.push(Fault { replica, is_crash: luck.next_u64() % 100 < CRASHES_PERCENT, from, to });
+        at = to;
+    }
+}
+
+impl Fault {
+    /// Its beginning and its end. `all` are the faults of all servers: a cable stays cut while the server at its other
+    /// end is still cut off.
+    fn steps(&self, n_replicas: u8, all: &[Fault]) -> Vec<Step> {
+        let Fault { replica, from, to, .. } = *self;
+        // A single server cannot be cut off from others.
+        if self.is_crash || n_replicas < 2 {
+            return vec![Step::once(from, Action::Crash(replica)), Step::once(to, Action::Restart(replica))];
+        }
+        let links_to = |others: Vec<u8>| {
+            let others = others.into_iter().map(Endpoint::Replica).collect();
+            Links::Between(vec![vec![Endpoint::Replica(replica)], others])
+        };
+        let others = || (0..n_replicas).filter(|other| *other != replica);
+        let is_cut_off = |other: &u8| {
+            let mut own = all.iter().filter(|fault| fault.replica == *other && !fault.is_crash);
+            own.any(|fault| fault.from <= to && to < fault.to)
+        };
+        let free: Vec<u8> = others().filter(|other| !is_cut_off(other)).collect();
+        let mut steps = vec![Step::once(from, Action::Partition(links_to(others().collect())))];
+        if !free.is_empty() {
+            steps.push(Step::once(to, Action::Heal(Some(links_to(free)))));
+        }
+        steps
+    }
+}
+
+/// A whole number of milliseconds, so that steps are short.
+fn between((min, max): (Tick, Tick), luck: &mut Stream) -> Tick {
+    Tick(min.0 + luck.next_u64() % ((max.0 - min.0) / 1_000 + 1) * 1_000)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_server_fails_by_itself_for_as_long_as_the_page_says() {
+        for seed in 0..200 {
+            let all = drawn(seed, 3);
+            for fault in &all {
+                let (lasts, is_last) = (fault.to - fault.from, fault.to == END);
+                assert!((FAULTY.0 <= lasts || is_last) && lasts <= FAULTY.1, "seed {seed}: {lasts}");
+            }
+            let first = |replica| all.iter().find(|fault| fault.replica == replica).map(|fault| fault.from);
+            assert!(first(0) != first(1) || first(1) != first(2), "seed {seed}: all fail at once");
+        }
+    }
+
+    #[test]
+    fn who_is_cut_off_hears_nobody_until_the_end_of_the_cut() {
+        for seed in 0..200 {
+            let (all, mut cut) = (drawn(seed, 3), [0_u8; 3]);
+            let mut steps = faults(seed, 3);
+            steps.sort_by_key(|step| step.at);
+            let mut steps = steps.into_iter().peekable();
+            while let Some(step) = steps.next() {
+                let mut mark = |links: &Links, is_cut: bool| {
+                    crate::network::each(links, &mut |from, to| {
+                        let (Endpoint::Replica(from), Endpoint::Replica(to)) = (from, to) else { return };
+                        let bits = &mut cut[usize::from(from)];
+                        *bits = if is_cut { *bits | 1 << to } else { *bits & !(1 << to) };
+                    });
+                };
+                match &step.deed {
+                    Action::Partition(links) => mark(links, true),
+                    Action::Heal(Some(links)) => mark(links, false),
+                    Action::Heal(None) => cut = [0; 3],
+                    _ => {}
+                }
+                if steps.peek().is_some_and(|next| next.at == step.at) {
+                    continue;
+                }
+                let is_cut_off = |replica: u8| {
+                    let mut own = all.iter().filter(|fault| fault.replica == replica && !fault.is_crash);
+                    own.any(|fault| fault.from <= step.at && step.at < fault.to)
+                };
+                let pairs = [(0, 1), (0, 2), (1, 2)];
+                for (one, other) in pairs {
+                    let is_cut = cut[usize::from(one)] >> other & 1 == 1;
+                    assert_eq!(
+                        is_cut,
+                        is_cut_off(one) || is_cut_off(other),
+                        "seed {seed}, {}: r{one}, r{other}",
+                        step.at
+                    );
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,517 @@
+//! A run as text: what a program writes to a file, and the playground plays.
+//!
+//! ```
+//! use faultline_model::prelude::*;
+//!
+//! let cluster = Leaderless::new(3, 1, 1);
+//! let setup = Setup::of(&cluster, "0 partition r0 | r2; 5 write c0 r0 x=1; 20 read c1 r2 x")?;
+//! let text = Recorded::of(&cluster, &setup).to_text();
+//! // std::fs::write("stale.run", text)?; and then: faultline play stale.run
+//! # let read = Recorded::from_text(&text).expect("it is a run");
+//! # assert_eq!(read.fingerprint(), run(&cluster, &setup).trace.fingerprint());
+//! # Ok::<(), SetupError>(())
+//! ```
+//!
+//! The text has a line for each step, event, message, request and note, one each time that a replica holds something
+//! else, and one for each promise. Times are microseconds. Whoever reads it needs no protocol, only this [`Recording`].
+
+use std::fmt::{self, Write};
+use std::str::FromStr;
+
+use crate::cluster::Cluster;
+use crate::history::{Operation, Outcome, Seen, Value};
+use crate::ids::{CLIENTS_MAX, Endpoint, MessageId, OpId, REPLICAS_MAX};
+use crate::protocol::{Holding, Protocol};
+use crate::scenario::{Action, Step};
+use crate::tick::Tick;
+use crate::trace::{Event, EventKind, Fate, Journey, Recording, Trace, fingerprint, sentence};
+use crate::world::{Setup, World, run};
+
+/// What the text begins with, and which version of it this is.
+const FORMAT: &str = "faultline-run";
+const VERSION: u32 = 1;
+/// For how long the last event can be looked at.
+const AFTER: Tick = Tick(5_000);
+/// How long the text of a message may be.
+const LABEL_MAX: usize = 60;
+
+/// A run without the types of its protocol.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Recorded {
+    events: Vec<Event>,
+    messages: Vec<Message>,
+    /// Those of the messages once more, since a [`Recording`] gives them all together.
+    journeys: Vec<Journey>,
+    notes: Vec<String>,
+    operations: Vec<Operation>,
+    steps: Vec<Step>,
+    n_replicas: u8,
+    n_clients: u8,
+    end: Tick,
+    is_cut_short: bool,
+    /// What each replica holds, from when on, by time.
+    held: Vec<(Tick, u8, Vec<String>)>,
+    /// The promises, and what became of them.
+    pub verdicts: Vec<String>,
+    /// The requests that broke one, each with when that could first be seen.
+    pub wrong: Vec<(OpId, Tick)>,
+}
+
+/// What a message says.
+#[derive(Clone, Debug, PartialEq)]
+struct Message {
+    label: String,
+    is_routine: bool,
+}
+
+/// Why a text is no run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BadRecord {
+    /// It begins otherwise.
+    OtherFormat,
+    /// A later version of this library wrote it.
+    TooNew(u32),
+    /// This line, from 1, is none of a run, or speaks of something that is not in it.
+    Line(usize),
+}
+
+impl fmt::Display for BadRecord {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            BadRecord::OtherFormat => write!(f, "it is no run: the text of `Recorded` begins with `{FORMAT}`"),
+            BadRecord::TooNew(version) => {
+                write!(
+                    f,
+                    "it has version {version} of its format, and version {VERSION} is read; use a newer Faultline"
+                )
+            }
+            BadRecord::Line(line) => write!(f, "line {line} is damaged; write the file again"),
+        }
+    }
+}
+
+impl std::error::Error for BadRecord {}
+
+impl Recorded {
+    /// Runs a cluster, and keeps what happened, what its replicas hold and which promises it kept.
+    pub fn of<C: Cluster>(cluster: &C, setup: &Setup) -> Recorded {
+        let run = run(cluster, setup);
+        let mut recorded = Recorded::of_trace(&run.trace);
+        let mut world = World::new(cluster, setup);
+        let mut times: Vec<Tick> = run.trace.events.iter().map(|event| event.at).collect();
+        times.insert(0, Tick::ZERO);
+        times.dedup();
+        let mut last: Vec<Option<Vec<Holding>>> = vec![None; usize::from(run.trace.n_replicas)];
+        for at in times {
+            world.advance(at);
+            for ((replica, _), (number, last)) in world.replicas().zip((0..).zip(&mut last)) {
+                let now = cluster.holdings(replica);
+                if last.as_ref() != Some(&now) {
+                    let line =
+                        |held: &Holding| format!("{}={}{}", held.key, held.value, if held.is_hint { " *" } else { "" });
+                    recorded.held.push((at, number, now.iter().map(line).collect()));
+                    *last = Some(now);
+                }
+            }
+        }
+        let verdicts = run.judge(cluster);
+        recorded.verdicts = verdicts.iter().map(|verdict| verdict.sentence(&run.trace.operations)).collect();
+        let broken = verdicts.iter().flat_map(|verdict| &verdict.violations);
+        recorded.wrong = broken.filter_map(|violation| Some((*violation.operations.first()?, violation.at))).collect();
+        recorded
+    }
+
+    /// What happened in a run, without what its replicas hold.
+    pub fn of_trace<P: Protocol>(trace: &Trace<P>) -> Recorded {
+        let message = |message: MessageId| Message {
+            label: one_line(&trace.label(message)).chars().take(LABEL_MAX).collect(),
+            is_routine: trace.is_routine(message),
+        };
+        let operation = |operation: &Operation| Operation { after: Vec::new(), ..operation.clone() };
+        Recorded {
+            events: trace.events.clone(),
+            messages: (0..trace.journeys.len() as u32).map(MessageId).map(message).collect(),
+            journeys: trace.journeys.clone(),
+            notes: trace.notes.iter().map(|note| one_line(&note.to_string())).collect(),
+            operations: trace.operations.iter().map(operation).collect(),
+            steps: trace.steps.clone(),
+            n_replicas: trace.n_replicas,
+            n_clients: trace.n_clients,
+            // What only waits for the background to settle is not worth watching.
+            end: trace.events.last().map_or(Tick::ZERO, |last| last.at + AFTER).min(trace.end),
+            is_cut_short: trace.is_cut_short,
+            ..Recorded::default()
+        }
+    }
+
+    /// So many replicas and clients that have not done anything yet.
+    pub fn empty(n_replicas: u8, n_clients: u8) -> Recorded {
+        Recorded { n_replicas, n_clients, ..Recorded::default() }
+    }
+
+    /// What a replica holds at a time, a line a key.
+    pub fn held(&self, replica: u8, at: Tick) -> &[String] {
+        let until = self.held.partition_point(|(from, ..)| *from <= at);
+        self.held[..until].iter().rev().find(|(_, of, _)| *of == replica).map_or(&[], |(.., held)| held)
+    }
+
+    /// It as text.
+    pub fn to_text(&self) -> String {
+        let Recorded { n_replicas, n_clients, end, is_cut_short, .. } = self;
+        let mut text = format!("{FORMAT} {VERSION} {n_replicas} {n_clients} {} {is_cut_short}\n", end.0);
+        for step in &self.steps {
+            let _ = writeln!(text, "s {step}");
+        }
+        for (journey, message) in self.journeys.iter().zip(&self.messages) {
+            let Journey { from, to, sent, due, ended, fate, was_held } = journey;
+            let (ended, fate) = (ended.map_or("-".into(), |ended| ended.0.to_string()), *fate as u8);
+            let (sent, due, Message { label, is_routine }) = (sent.0, due.0, message);
+            let _ = writeln!(text, "m {from} {to} {sent} {due} {ended} {fate} {was_held} {is_routine} {label}");
+        }
+        for operation in &self.operations {
+            let Operation { client, replica, key, action, invoked, received, returned, outcome, .. } = operation;
+            let [received, returned] = [received, returned].map(|at| at.map_or("-".into(), |at| at.0.to_string()));
+            let (invoked, outcome, about) = (invoked.0, outcome_text(outcome), action.about(*key));
+            let _ = writeln!(text, "o {client} {replica} {invoked} {received} {returned} {outcome} {about}");
+        }
+        for note in &self.notes {
+            let _ = writeln!(text, "n {note}");
+        }
+        for event in &self.events {
+            let _ = writeln!(text, "e {} {}", event.at.0, event_text(event.what));
+        }
+        for (at, replica, held) in &self.held {
+            let _ = writeln!(text, "h {} {replica} {}", at.0, held.join("\t"));
+        }
+        for verdict in &self.verdicts {
+            let _ = writeln!(text, "v {verdict}");
+        }
+        for (op, at) in &self.wrong {
+            let _ = writeln!(text, "w {} {}", op.0, at.0);
+        }
+        text
+    }
+
+    /// From that text.
+    ///
+    /// # Errors
+    /// [`BadRecord`]: nothing that is read can be shown in part only.
+    pub fn from_text(text: &str) -> Result<Recorded, BadRecord> {
+        let first = text.lines().next().and_then(|line| line.strip_prefix(FORMAT)).ok_or(BadRecord::OtherFormat)?;
+        let mut words = first.split_whitespace();
+        let version: u32 = read(words.next()).ok_or(BadRecord::OtherFormat)?;
+        if version > VERSION {
+            return Err(BadRecord::TooNew(version));
+        }
+        let mut recorded = Recorded::begun(&mut words).ok_or(BadRecord::Line(1))?;
+        for (at, line) in text.lines().enumerate().skip(1).filter(|(_, line)| !line.is_empty()) {
+            recorded.take(line).ok_or(BadRecord::Line(at + 1))?;
+        }
+        Ok(recorded)
+    }
+
+    fn begun<'a>(words: &mut impl Iterator<Item = &'a str>) -> Option<Recorded> {
+        let (n_replicas, n_clients) = (read(words.next())?, read(words.next())?);
+        let (end, is_cut_short) = (Tick(read(words.next())?), read(words.next())?);
+        let is_sound = n_replicas > 0 && n_replicas <= REPLICAS_MAX && n_clients <= CLIENTS_MAX;
+        is_sound.then_some(Recorded { n_replicas, n_clients, end, is_cut_short, ..Recorded::default() })
+    }
+
+    /// Takes in a line. What it speaks of must have come before.
+    fn take(&mut self, line: &str) -> Option<()> {
+        let (kind, rest) = line.split_once(' ').unwrap_or((line, ""));
+        match kind {
+            "s" => self.steps.push(rest.parse().ok()?),
+            "e" => {
+                let (at, event_text) = rest.split_once(' ')?;
+                let event = Event { at: Tick(at.parse().ok()?), what: event(event_text)? };
+                let is_in_order = self.events.last().is_none_or(|last| last.at <= event.at);
+                (is_in_order && self.has(event.what)).then(|| self.events.push(event))?;
+            }
+            "m" => {
+                let mut words = rest.splitn(9, ' ');
+                let (from, to) = (read::<Endpoint>(words.next())?, read::<Endpoint>(words.next())?);
+                let (sent, due) = (Tick(read(words.next())?), Tick(read(words.next())?));
+                let (ended, fate, was_held) = (maybe(words.next())?, fate(words.next()?)?, read(words.next())?);
+                let (is_routine, label) = (read(words.next())?, words.next()?.to_string());
+                (self.has_end(from) && self.has_end(to)).then_some(())?;
+                self.journeys.push(Journey { from, to, sent, due, ended, fate, was_held });
+                self.messages.push(Message { label, is_routine });
+            }
+            "o" => {
+                let mut words = rest.splitn(7, ' ');
+                let (client, replica) = (read(words.next())?, read(words.next())?);
+                let (invoked, received) = (Tick(read(words.next())?), maybe(words.next())?);
+                let (returned, outcome) = (maybe(words.next())?, outcome(words.next()?)?);
+                let Action::Ask(ask) = words.next()?.parse().ok()? else { return None };
+                (client < self.n_clients && replica < self.n_replicas).then_some(())?;
+                let id = OpId(self.operations.len() as u32);
+                let (key, action, after) = (ask.key, ask.action?, Vec::new());
+                self.operations.push(Operation {
+                    id,
+                    client,
+                    replica,
+                    key,
+                    action,
+                    invoked,
+                    received,
+                    returned,
+                    outcome,
+                    after,
+                });
+            }
+            "n" => self.notes.push(rest.into()),
+            "h" => {
+                let mut words = rest.splitn(3, ' ');
+                let (at, replica) = (Tick(read(words.next())?), read(words.next())?);
+                let held = words.next()?.split('\t').filter(|line| !line.is_empty()).map(String::from).collect();
+                self.held.push((at, replica, held));
+            }
+            "v" => self.verdicts.push(rest.into()),
+            "w" => {
+                let (op, at) = rest.split_once(' ')?;
+                let op = OpId(op.parse().ok()?);
+                self.operations.get(op.0 as usize)?;
+                self.wrong.push((op, Tick(at.parse().ok()?)));
+            }
+            _ => return None,
+        }
+        Some(())
+    }
+
+    fn has_end(&self, end: Endpoint) -> bool {
+        match end {
+            Endpoint::Replica(replica) => replica < self.n_replicas,
+            Endpoint::Client(client) => client < self.n_clients,
+        }
+    }
+
+    /// Whether all that an event speaks of is there.
+    fn has(&self, event: EventKind) -> bool {
+        match event {
+            EventKind::Step(step) => usize::from(step) < self.steps.len(),
+            EventKind::Invoked(op) | EventKind::Returned(op) => (op.0 as usize) < self.operations.len(),
+            EventKind::Sent(message)
+            | EventKind::Delivered(message)
+            | EventKind::Lost(message)
+            | EventKind::Held(message)
+            | EventKind::TooLate(message) => (message.0 as usize) < self.journeys.len(),
+            EventKind::Noted { replica, note } => replica < self.n_replicas && (note as usize) < self.notes.len(),
+            EventKind::Leads { replica, .. } | EventKind::Follows { replica } => replica < self.n_replicas,
+        }
+    }
+}
+
+/// A text that stands on one line.
+fn one_line(text: &str) -> String {
+    text.replace(['\n', '\r', '\t'], " ")
+}
+
+fn read<T: FromStr>(word: Option<&str>) -> Option<T> {
+    word?.parse().ok()
+}
+
+/// A time, or none.
+fn maybe(word: Option<&str>) -> Option<Option<Tick>> {
+    match word? {
+        "-" => Some(None),
+        time => Some(Some(Tick(time.parse().ok()?))),
+    }
+}
+
+fn event_text(event: EventKind) -> String {
+    match event {
+        EventKind::Step(step) => format!("s{step}"),
+        EventKind::Invoked(op) => format!("i{}", op.0),
+        EventKind::Returned(op) => format!("r{}", op.0),
+        EventKind::Sent(message) => format!("m{}", message.0),
+        EventKind::Delivered(message) => format!("d{}", message.0),
+        EventKind::Lost(message) => format!("x{}", message.0),
+        EventKind::Held(message) => format!("h{}", message.0),
+        EventKind::TooLate(message) => format!("t{}", message.0),
+        EventKind::Noted { replica, note } => format!("n{replica}.{note}"),
+        EventKind::Leads { replica, term } => format!("l{replica}.{term}"),
+        EventKind::Follows { replica } => format!("f{replica}"),
+    }
+}
+
+fn event(word: &str) -> Option<EventKind> {
+    let (kind, rest) = word.split_at_checked(1)?;
+    let (first, second) = rest.split_once('.').unwrap_or((rest, "0"));
+    let number: u32 = first.parse().ok()?;
+    let (message, op, replica) = (MessageId(number), OpId(number), u8::try_from(number).unwrap_or(u8::MAX));
+    Some(match kind {
+        "s" => EventKind::Step(first.parse().ok()?),
+        "i" => EventKind::Invoked(op),
+        "r" => EventKind::Returned(op),
+        "m" => EventKind::Sent(message),
+        "d" => EventKind::Delivered(message),
+        "x" => EventKind::Lost(message),
+        "h" => EventKind::Held(message),
+        "t" => EventKind::TooLate(message),
+        "n" => EventKind::Noted { replica, note: second.parse().ok()? },
+        "l" => EventKind::Leads { replica, term: second.parse().ok()? },
+        "f" => EventKind::Follows { replica },
+        _ => return None,
+    })
+}
+
+fn fate(word: &str) -> Option<Fate> {
+    const ALL: [Fate; 6] = [Fate::Underway, Fate::Delivered, Fate::Cut, Fate::Lost, Fate::Dropped, Fate::Down];
+    ALL.into_iter().find(|fate| (*fate as u8).to_string() == word)
+}
+
+/// An outcome in one word: `pending`, `late`, `done,7@3`, `refused,1,2`. A set is `{bread+milk}`.
+fn outcome_text(outcome: &Outcome) -> String {
+    let (name, seen) = match outcome {
+        Outcome::Pending => ("pending", &[][..]),
+        Outcome::TimedOut => ("late", &[][..]),
+        Outcome::Done(seen) => ("done", &seen[..]),
+        Outcome::Declined(seen) => ("declined", &seen[..]),
+        Outcome::Refused { n_answers, n_needed } => return format!("refused,{n_answers},{n_needed}"),
+        Outcome::Failed { n_answers, n_needed } => return format!("failed,{n_answers},{n_needed}"),
+    };
+    let seen = seen.iter().map(|seen| format!(",{}@{}", seen.value.to_string().replace(", ", "+"), seen.write.0));
+    name.to_owned() + &seen.collect::<String>()
+}
+
+fn outcome(word: &str) -> Option<Outcome> {
+    let (name, rest) = word.split_once(',').unwrap_or((word, ""));
+    let seen = || rest.split(',').filter(|part| !part.is_empty()).map(seen).collect::<Option<Vec<Seen>>>();
+    let answers = || rest.split_once(',').and_then(|(n, of)| Some((n.parse().ok()?, of.parse().ok()?)));
+    Some(match name {
+        "pending" => Outcome::Pending,
+        "late" => Outcome::TimedOut,
+        "done" => Outcome::Done(seen()?),
+        "declined" => Outcome::Declined(seen()?),
+        "refused" => answers().map(|(n_answers, n_needed)| Outcome::Refused { n_answers, n_needed })?,
+        "failed" => answers().map(|(n_answers, n_needed)| Outcome::Failed { n_answers, n_needed })?,
+        _ => return None,
+    })
+}
+
+fn seen(part: &str) -> Option<Seen> {
+    let (value, write) = part.split_once('@')?;
+    let set = value.strip_prefix('{').and_then(|value| value.strip_suffix('}'));
+    let value = match (set, value.parse()) {
+        (Some(words), _) => {
+            let words = words.split('+').filter(|word| !word.is_empty()).map(str::parse);
+            Value::Set(words.collect::<Result<Vec<_>, _>>().ok()?.into())
+        }
+        (None, Ok(number)) => Value::Number(number),
+        (None, Err(_)) => Value::Word(value.parse().ok()?),
+    };
+    Some(Seen { value, write: OpId(write.parse().ok()?) })
+}
+
+impl Recording for Recorded {
+    fn events(&self) -> &[Event] {
+        &self.events
+    }
+
+    fn journeys(&self) -> &[Journey] {
+        &self.journeys
+    }
+
+    fn operations(&self) -> &[Operation] {
+        &self.operations
+    }
+
+    fn steps(&self) -> &[Step] {
+        &self.steps
+    }
+
+    fn n_replicas(&self) -> u8 {
+        self.n_replicas
+    }
+
+    fn n_clients(&self) -> u8 {
+        self.n_clients
+    }
+
+    fn end(&self) -> Tick {
+        self.end
+    }
+
+    fn is_cut_short(&self) -> bool {
+        self.is_cut_short
+    }
+
+    fn label(&self, message: MessageId) -> String {
+        self.messages.get(message.0 as usize).map_or_else(String::new, |message| message.label.clone())
+    }
+
+    fn sentence(&self, event: &Event) -> String {
+        sentence(self, event, &|note| self.notes.get(note as usize).cloned().unwrap_or_default())
+    }
+
+    fn fingerprint(&self) -> String {
+        fingerprint(self)
+    }
+
+    fn is_routine(&self, message: MessageId) -> bool {
+        self.messages.get(message.0 as usize).is_some_and(|message| message.is_routine)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::protocols::{
+        leaderless::Leaderless, multi_leader::MultiLeader, raft::Raft, single_leader::SingleLeader,
+    };
+    use proptest::prelude::*;
+
+    fn check<C: Cluster>(cluster: &C, steps: &str) -> String {
+        let setup = Setup::of(cluster, steps).expect("these are steps");
+        let recorded = Recorded::of(cluster, &setup);
+        let text = recorded.to_text();
+        let read = Recorded::from_text(&text).expect("it is a run");
+        assert_eq!(read, recorded, "{steps}");
+        let trace = run(cluster, &setup).trace;
+        assert_eq!((read.fingerprint(), read.story()), (trace.fingerprint(), trace.story()), "{steps}");
+        text
+    }
+
+    #[test]
+    fn a_run_is_the_same_after_it_was_text() {
+        let steps = "0 write c0 x=1; 3 partition r0 | r1 r2; 9 add c1 cart=milk; 20 crash r0; 30 read c1 x; 40 read c1 cart; \
+                     50 heal; 60 restart r0; 70 withdraw c0 balance=8; 2000 read c2 x";
+        check(&Leaderless::new(3, 2, 2), steps);
+        check(&SingleLeader::new(3), steps);
+        check(&MultiLeader::new(3), steps);
+        check(&Raft::new(3), steps);
+    }
+
+    #[test]
+    fn what_replicas_hold_is_there_at_each_time() {
+        let setup = Setup::of(&Leaderless::new(3, 1, 3), "5 write c0 r0 x=1").expect("a step");
+        let recorded = Recorded::of(&Leaderless::new(3, 1, 3), &setup);
+        assert_eq!(
+            (recorded.held(1, Tick(5_000)), recorded.held(1, recorded.end())),
+            (&[][..], &["x=1".to_string()][..])
+        );
+        assert!(recorded.verdicts.contains(&"converged: kept".to_string()), "{:?}", recorded.verdicts);
+    }
+
+    #[test]
+    fn what_is_no_run_is_explained() {
+        let error_of = |text: &str| Recorded::from_text(text).expect_err(text).to_string();
+        assert!(error_of("").contains("begins with `faultline-run`"));
+        assert!(error_of("faultline-run 7 3 1 0 false").contains("use a newer Faultline"));
+        assert_eq!(error_of("faultline-run 1 99 1 0 false"), "line 1 is damaged; write the file again");
+        assert_eq!(error_of("faultline-run 1 3 1 0 false\ne 5 m0\n"), "line 2 is damaged; write the file again");
+    }
+
+    proptest! {
+        #[test]
+        fn nothing_that_is_read_makes_it_panic(line in "[semonhvw] [rc0-9 ]{0,9}[a-z0-9 ,.@{}-]{0,20}", at in 0..60usize) {
+            let text = check(&Leaderless::new(3, 2, 2), "0 write c0 x=1; 9 read c0 x");
+            let mut lines: Vec<&str> = text.lines().collect();
+            lines.insert(1 + at % lines.len(), &line);
+            if let Ok(read) = Recorded::from_text(&lines.join("\n")) {
+                let _ = (read.story(), read.fingerprint(), read.held(0, read.end()).len());
+            }
+        }
+    }
+}

@@ -1,4 +1,4 @@
-//! Every order in which messages can arrive: which quorums can miss a write that was confirmed?
+//! Model-checks every message ordering to find which quorum sizes can miss an acknowledged write.
 //!
 //! `cargo run --example every_order`
 

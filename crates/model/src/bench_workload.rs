@@ -1,4 +1,4 @@
-//! Runs that are large on purpose, for the bench: nine replicas, and nine clients that never rest.
+//! Large benchmark workloads: nine replicas under constant load from nine clients.
 
 use std::fmt::Write;
 
@@ -13,29 +13,29 @@ use crate::tick::Tick;
 use crate::trace::{Event, EventKind, Recording};
 use crate::world::{EVENTS_MAX, Setup, run};
 
-/// What a run amounts to.
+/// Summary of a benchmark run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Load {
     pub n_operations: usize,
     pub n_events: usize,
-    /// How many messages arrived.
+    /// Number of messages delivered.
     pub n_deliveries: usize,
     pub fingerprint: String,
 }
 
-/// Each client writes its own key 500 times and reads its neighbour's as often, and a majority agrees on each.
+/// Runs the workload on CASPaxos. Each client writes its own key 500 times and reads its neighbour's key as often.
 pub fn consensus(seed: u64) -> Load {
     let protocol = Consensus { timeout: Tick::SECOND, retry_pause_max: Tick(50_000), n_tries_max: 50 };
     measure(&protocol, &setup(seed))
 }
 
-/// The same with quorums of five of nine, and read repair.
+/// Runs the workload on leaderless replication with N = 9, R = W = 5 and read repair.
 pub fn leaderless(seed: u64) -> Load {
     let protocol = Leaderless { repair: Repair::Async, ..Leaderless::new(9, 5, 5) };
     measure(&protocol, &setup(seed))
 }
 
-/// The same with a leader whose log all others copy.
+/// Runs the workload on Raft.
 pub fn raft(seed: u64) -> Load {
     measure(&Raft::new(9), &setup(seed))
 }

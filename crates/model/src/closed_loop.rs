@@ -1,22 +1,28 @@
-//! A run that goes on for as long as somebody watches: people who ask again and again, and rules that change meanwhile.
+//! Closed-loop clients for open-ended runs (live mode), with settings that can change during the run.
 //!
-//! The steps of a [`Setup`] name the time of each request. People at a screen are not like that: they wait for an
-//! answer, look at it, and ask for the next thing. A [`Round`] says what they ask and in which order, and it begins
-//! anew once everybody has heard. What a reader does meanwhile (a crash, a cut cable) is an ordinary step with its
-//! time, and a setting that he moves is a [`Phase`]. So such a run is as exact as any other: the same setup, phases and
-//! time give the same events.
+//! The steps of a [`Setup`] are open-loop: each request has a fixed time. A closed-loop client waits for a response
+//! before it sends its next request, so the times are not known in advance and the clients must be part of the
+//! simulation. A [`Round`] lists the requests and their order, and repeats once all have completed. A fault that the
+//! user injects (a crash, a partition) is an ordinary timed step, and a change of settings is a [`Phase`], which
+//! applies from the next request on. The run is therefore deterministic: the same setup, phases and end time give the
+//! same events.
 //!
 //! ```
-//! use faultline_model::living::{Phase, Request, Round, Turn, Whom, play};
+//! use faultline_model::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, play};
 //! use faultline_model::protocols::leaderless::Leaderless;
 //! use faultline_model::tick::Tick;
 //! use faultline_model::world::Setup;
 //!
-//! let key = "x".parse().unwrap(); let write = Turn { client: 0, whom: Whom::Replica(0), key, request: Request::Count,
-//! after: None, pause: Tick::ZERO }; let read = Turn { client: 1, whom: Whom::Replica(1), key, request: Request::Read,
-//! after: Some(0), pause: Tick::ZERO }; let round = Round { turns: vec![write, read], ..Round::default() }; let setup =
-//! Setup { n_clients: 2, ..Setup::default() }; let run = play(&setup, &[Phase { from: Tick::ZERO, protocol:
-//! Leaderless::new(3, 2, 2), round }], Tick(100_000), &mut |_| {}); assert!(run.trace.operations.len() > 10);
+//! let key = "x".parse().unwrap();
+//! let on = |client, request, after| {
+//!     RoundRequest { client, whom: RequestTarget::Replica(client), key, request, after, pause: Tick::ZERO }
+//! };
+//! let turns = vec![on(0, Request::Count, None), on(1, Request::Read, Some(0))];
+//! let round = Round { turns, ..Round::default() };
+//! let phase = Phase { from: Tick::ZERO, protocol: Leaderless::new(3, 2, 2), round };
+//! let setup = Setup { n_clients: 2, ..Setup::default() };
+//! let run = play(&setup, &[phase], Tick(100_000), &mut |_| {});
+//! assert!(run.trace.operations.len() > 10);
 //! ```
 
 use crate::history::{Command, Value};
@@ -26,18 +32,18 @@ use crate::scenario::Ask;
 use crate::tick::Tick;
 use crate::world::{Run, Setup, World};
 
-/// What people ask again and again. A round is over when each of its requests has an answer, or was given up.
+/// A repeating sequence of client requests. A round ends when every request has completed or timed out.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Round {
     pub turns: Vec<Turn>,
-    /// From the last answer of a round to the next round, at least.
+    /// Minimum think time between the last response of a round and the start of the next.
     pub pause: Tick,
-    /// From the beginning of a round to that of the next one, at least.
+    /// Minimum time between the starts of consecutive rounds.
     pub period: Tick,
-    /// How much later a replica sends something for each message that it has had to handle in this round: who has
-    /// little to do replies first.
+    /// Service time per message. A replica's sends are delayed by this for each message it has handled in the round. A
+    /// replica that missed a write has done less work, so it replies first, as an idle server would.
     pub work: Tick,
-    /// Only the first so many replicas are slowed down by their work.
+    /// Number of replicas, counted from `r0`, to which `work` applies.
     pub n_workers: u8,
 }
 
@@ -48,33 +54,33 @@ pub struct Turn {
     pub whom: Whom,
     pub key: Word,
     pub request: Request,
-    /// The turn whose answer it waits for, by its place; none for the beginning of the round.
+    /// Index of the request whose response this one waits for; `None` for the start of the round.
     pub after: Option<usize>,
-    /// How long after that it begins.
+    /// Think time between that response and this request.
     pub pause: Tick,
 }
 
-/// Whom a client asks.
+/// The replica to which a client sends a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Whom {
     Replica(u8),
-    /// The first so many replicas, one after the other, another one each round.
+    /// Round-robin over the first `n` replicas, advancing once per round.
     InTurn(u8),
-    /// Who has begun to lead last, even if it is down.
+    /// The most recently elected leader, even if it is down.
     Leader,
 }
 
-/// What a client asks for.
+/// The operation that a closed-loop client requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Request {
     Read,
-    /// To write how many writes of this kind there have been, this one included.
+    /// Writes the next value of a counter: 1 for the first such write, 2 for the second, and so on.
     Count,
     Withdraw(u32),
 }
 
-/// Rules, and since when they hold: from the next request on that comes after this time, while nobody waits for an
-/// answer.
+/// Protocol settings and a workload, with their start time. The settings apply from the first request after that time
+/// that begins while no other request is pending.
 #[derive(Clone, Debug)]
 pub struct Phase<P> {
     pub from: Tick,
@@ -82,7 +88,7 @@ pub struct Phase<P> {
     pub round: Round,
 }
 
-/// A replica that has just done something.
+/// A replica's state just after it handled an event.
 pub struct Moment<'a, P: Protocol> {
     pub at: Tick,
     pub replica: u8,
@@ -90,8 +96,9 @@ pub struct Moment<'a, P: Protocol> {
     pub state: &'a P::Replica,
 }
 
-/// Lets the people go on up to a time. `watch` sees each replica after each event that concerned it; the phases are in
-/// the order of their times, and the first one holds from the beginning.
+/// Runs closed-loop clients until `until`, calling `watch` after each event at a replica.
+///
+/// `phases` must be sorted by time. The first phase applies from the start of the run.
 ///
 /// # Panics
 /// If there is no phase.
@@ -100,7 +107,7 @@ pub fn play<P: Protocol>(setup: &Setup, phases: &[Phase<P>], until: Tick, watch:
     let mut world = World::new(&first.protocol, setup);
     world.go_on(&first.protocol, &first.round);
     for phase in later.iter().filter(|phase| phase.from <= until) {
-        // What is due at the same time comes before the change.
+        // Events due at the same instant happen before the change.
         world.advance_watched(phase.from, watch);
         world.go_on(&phase.protocol, &phase.round);
     }
@@ -108,17 +115,17 @@ pub fn play<P: Protocol>(setup: &Setup, phases: &[Phase<P>], until: Tick, watch:
     world.finish()
 }
 
-/// How far the people of a world are.
+/// State of a simulation's closed-loop clients.
 pub(crate) struct Going<'a, P: Protocol> {
     round: &'a Round,
-    /// The rules and the round that hold as soon as nobody waits, and from the next round on.
+    /// The next protocol settings, applied once no request is pending, and the workload of the next round.
     pub next: (&'a P, &'a Round),
     begun: Tick,
-    /// Counted from 1.
+    /// Round number, starting at 1.
     number: u32,
     n_counted: i64,
     turns: Vec<Progress>,
-    /// How many messages each replica has had to handle in this round.
+    /// Messages handled by each replica in this round.
     handled: Vec<u32>,
 }
 
@@ -142,7 +149,7 @@ impl<'a, P: Protocol> Going<'a, P> {
         }
     }
 
-    /// Begins a round; gives its first turns and when they are due.
+    /// Starts a round. Returns the due time and index of each of its first requests.
     pub fn begin(&mut self, now: Tick) -> Vec<(Tick, u8)> {
         self.round = self.next.1;
         (self.begun, self.number) = (now, self.number + 1);
@@ -151,13 +158,13 @@ impl<'a, P: Protocol> Going<'a, P> {
         self.following(now, None)
     }
 
-    /// The turns that come after an answer, or at the beginning, and when.
+    /// Returns the due time and index of the requests that wait for request `after` (`None`: the start of the round).
     fn following(&self, now: Tick, after: Option<usize>) -> Vec<(Tick, u8)> {
         let turns = (0..).zip(&self.round.turns).filter(|(_, turn)| turn.after == after);
         turns.map(|(place, turn)| (now + turn.pause, place)).collect()
     }
 
-    /// What is asked in a turn, under the number that the operation will have.
+    /// Builds the request at `index` and records it as in flight under `op`.
     pub fn ask(&mut self, place: u8, op: OpId, leader: u8) -> Option<Ask> {
         let Turn { client, whom, key, request, .. } = self.round.turns.get(usize::from(place))?;
         let replica = match *whom {
@@ -177,7 +184,8 @@ impl<'a, P: Protocol> Going<'a, P> {
         Some(Ask { client: *client, replica: Some(replica), key: *key, action: Some(action) })
     }
 
-    /// An operation has ended: gives the turns that follow, and when the next round begins if this one is over.
+    /// Records that `op` has completed. Returns the requests that follow it and, if the round is over, the start time
+    /// of the next round.
     pub fn on_end(&mut self, op: OpId, now: Tick) -> (Vec<(Tick, u8)>, Option<Tick>) {
         let Some(place) = self.turns.iter().position(|turn| *turn == Progress::Open(op)) else {
             return (Vec::new(), None);
@@ -188,14 +196,14 @@ impl<'a, P: Protocol> Going<'a, P> {
         (self.following(now, Some(place)), is_over.then_some(next.max(now + Tick(1))))
     }
 
-    /// A replica has a message to handle.
+    /// Counts a message that `replica` has to handle.
     pub fn on_work(&mut self, replica: u8) {
         if replica < self.round.n_workers {
             self.handled[usize::from(replica)] += 1;
         }
     }
 
-    /// How much later a replica sends because of its work.
+    /// Returns the delay that the replica's work in this round adds to its sends.
     pub fn delay(&self, replica: u8) -> Tick {
         Tick(self.round.work.0 * u64::from(self.handled[usize::from(replica)]))
     }

@@ -1,7 +1,7 @@
-//! The way in for programs: a cluster, what happens to it, and which promises it kept.
+//! High-level entry point: set up a cluster, run a scenario and check its guarantees.
 //!
-//! The README of this package has an example. [`Setup::of`] reads the steps, takes the number of replicas from the
-//! cluster and that of clients from the steps, and refuses what a run would leave out.
+//! The crate's README has an example. [`Setup::from_steps`] parses the steps, takes the number of replicas from the
+//! cluster and the number of clients from the steps, and rejects steps that the simulator would skip.
 
 use std::fmt;
 
@@ -12,11 +12,12 @@ use crate::protocols::{leaderless::Leaderless, multi_leader::MultiLeader, raft::
 use crate::scenario::{Action, BadStep, Step, parse_steps};
 use crate::world::{Run, Setup};
 
-/// A protocol that knows how many replicas it has.
+/// A protocol whose configuration includes its number of replicas.
 pub trait Cluster: Protocol {
     fn n_replicas(&self) -> u8;
 
-    /// How many of them, from `r0` on, hold every key; others only stand in.
+    /// Returns the number of home replicas, counted from `r0`, which store every key. The rest are sloppy-quorum
+    /// spares.
     fn n_homes(&self) -> u8 {
         self.n_replicas()
     }
@@ -50,12 +51,12 @@ impl Cluster for Raft {
     }
 }
 
-/// Why steps are none for a cluster.
+/// Error returned when a scenario is invalid for a cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SetupError {
-    /// The first line that is no step.
+    /// The first line that does not parse.
     Step(BadStep),
-    /// The first step that names a replica which the cluster does not have.
+    /// The first step that names a replica outside the cluster.
     Replica { step: Step, replica: u8, n_replicas: u8 },
 }
 
@@ -73,11 +74,11 @@ impl fmt::Display for SetupError {
 impl std::error::Error for SetupError {}
 
 impl Setup {
-    /// A run of the cluster with these steps, in the notation of links: on lines or between semicolons. All else is as
-    /// by [`Setup::default`], and can be changed before the run.
+    /// Builds a setup for `cluster` from steps in the scenario notation, separated by newlines or semicolons. The other
+    /// fields come from [`Setup::default`] and can be changed before the run.
     ///
     /// # Errors
-    /// Names the first line that is no step, or that speaks of a replica which is not there.
+    /// Returns the first line that does not parse or that names a replica outside the cluster.
     pub fn of(cluster: &impl Cluster, steps: &str) -> Result<Setup, SetupError> {
         let n_replicas = cluster.n_replicas();
         let (steps, bad) = parse_steps(steps);
@@ -98,7 +99,7 @@ impl Setup {
 }
 
 impl<C: Cluster> Run<C> {
-    /// Which promises the run kept. Takes the cluster that ran.
+    /// Checks the run against every guarantee. `cluster` must be the one that produced the run.
     pub fn judge(&self, cluster: &C) -> Vec<Verdict> {
         let (origins, awaited) = (self.origins(cluster), cluster.awaited(&self.replicas));
         judge_awaiting(&self.trace, &origins, &self.held(cluster), &awaited, cluster.n_homes().into())
@@ -106,8 +107,8 @@ impl<C: Cluster> Run<C> {
 }
 
 impl Verdict {
-    /// The promise and what became of it: `no stale read: broken, c1 read x at 50 saw nothing, though …`. Takes the
-    /// history that was judged.
+    /// Describes the verdict: `no stale read: broken, c1 read x at 50 saw nothing, though …`. `operations` must be the
+    /// history that was checked.
     pub fn sentence(&self, operations: &[Operation]) -> String {
         match self.violations.first() {
             Some(violation) => format!("{}: broken, {}", self.property, violation.sentence(operations)),

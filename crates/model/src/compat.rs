@@ -1,8 +1,8 @@
-//! The promises: scenarios with the results that they give on every machine, natively and in WebAssembly, for ever.
+//! Compatibility guarantee: golden fingerprints that must be identical on every machine, natively and in WebAssembly.
 //!
-//! The same tables are checked by `tests/determinism.rs` natively and by the app's test in a browser. A line that has
-//! to change breaks every link that was shared with such a scenario: [`VERSION`] changes with it, and [`CHANGES`] says
-//! what a visitor who opens such a link is to know.
+//! `tests/determinism.rs` checks these tables natively, and the app's test checks them in a browser. Changing an entry
+//! changes the result of every shared URL with such a scenario, so it requires a new [`VERSION`] and an entry in
+//! [`CHANGES`] for the users who open those URLs.
 
 use std::rc::Rc;
 
@@ -33,19 +33,19 @@ use crate::tick::Tick;
 use crate::trace::Recording;
 use crate::world::{Setup, run};
 
-/// The version of the model. It rises with every change that gives a scenario another run, and never else: links carry
-/// it, and `tests/links/` holds links of each with what they came to.
+/// Model version. It increases if and only if a change alters the run of some scenario. URLs carry it, and
+/// `tests/links/` records URLs of each version with their results.
 pub const VERSION: u32 = 2;
 
-/// What is otherwise in the runs of a version than in those of the one before, oldest first, each as the end of a
-/// sentence that begins with "since version 2": "since version 2 a crash also loses what was not yet synced".
+/// User-facing description of how each version's runs differ from the previous version's, oldest first. Each text
+/// completes a sentence such as "since version 2 …": "a crash also loses what was not yet synced".
 pub const CHANGES: &[(u32, &str)] = &[(
     2,
     "a client that gives up on its replica no longer goes to one that it cannot reach, where it waited in vain; and a \
      confirmed write counts as lost if the others go on without it and without a later write that had seen it",
 )];
 
-/// A diagram, a seed, and the fingerprint text of its simulation with [`Settings::new`].
+/// Golden outage simulations: diagram, seed, and the fingerprint of its simulation with [`Settings::new`].
 pub const SCENARIOS: &[(&str, u64, &str)] = &[
     ("app 99.9%", 1, "64j43n0"),
     ("app 99.9%", u64::MAX, "2w0s3jx"),
@@ -58,7 +58,7 @@ pub const SCENARIOS: &[(&str, u64, &str)] = &[
     (LARGE, 64, "482cw4s"),
 ];
 
-/// A diagram, β in whole per cent, and the bits of the system's unavailability.
+/// Golden evaluations: diagram, common-cause factor β in whole per cent, and the bits of the system's unavailability.
 pub const EVALUATIONS: &[(&str, u32, u64)] = &[
     ("lb 99.99% > 2 of 3 app 99.9% > (db1 99.95% | db2 99.95%)", 0, 0x3f1b10d58a659eb3),
     ("lb 99.99% > 2 of 3 app 99.9% > (db1 99.95% | db2 99.9%)", 5, 0x3f28b50f6cd555e0),
@@ -70,15 +70,15 @@ pub const EVALUATIONS: &[(&str, u32, u64)] = &[
     (LARGE, 5, 0x3f660908d8305d2e),
 ];
 
-/// A diagram with [`crate::diagram::COMPONENTS_MAX`] instances, some of them standing at several places: for benches
-/// and limits.
+/// A diagram with [`crate::block_diagram::COMPONENTS_MAX`] instances, some of them shared between branches. Used by
+/// benchmarks and limit tests.
 pub const LARGE: &str = "dns 99.99% > (lb1 99.95% | lb2 99.95%) > 3 of 5 (web 99.5% > cache 99%) > 2 of 3 auth 99.9% > \
     (pay1 99.9% > dns | pay2 99.5% > lb1) > 2 of (q1 99.9% | q2 99.9% | q3 99.9% | q4 99.9%) > \
     4 of 6 (app 99.9% > agent 99.8% mttr 30m) > (db1 99.95% > disk1 99.9% | db2 99.95% > disk2 99.9% | db3 3 nines > disk1) > \
     8 of 15 worker 98% > 2 of 3 (index 99.9% > store mtbf 1000h mttr 4h) > 2 of 2 mail 99.99% > (cdn1 99.9% | cdn2 99.9% | dns)";
 
-/// A protocol of [`run_fingerprint`], a latency, and the fingerprint of the run of [`STEPS`]; with several leaders, of
-/// [`INCREMENTS`] too.
+/// Golden cluster runs: protocol name for [`run_fingerprint`], latency, and the fingerprint of running [`STEPS`] (plus
+/// [`INCREMENTS`] for multi-leader replication).
 pub const RUNS: &[(&str, &str, &str)] = &[
     ("consensus", "3ms", "47d48xp"),
     ("consensus", "2ms..8ms", "fhxpgcg"),
@@ -100,7 +100,7 @@ pub const RUNS: &[(&str, &str, &str)] = &[
     ("split-brain", "lnkd-ssd", "qe8tbfd"),
 ];
 
-/// What goes on over time while shards move: a name of [`over_time_fingerprint`], a seed, and the run's fingerprint.
+/// Golden overload and routing runs during rebalancing: name for [`over_time_fingerprint`], seed and fingerprint.
 pub const OVER_TIME: &[(&str, u64, &str)] = &[
     ("cluster hot", 1, "khj0xnk"),
     ("cluster surge", 2, "e558syz"),
@@ -113,7 +113,7 @@ pub const OVER_TIME: &[(&str, u64, &str)] = &[
     ("client", 3, "sd54t4t"),
 ];
 
-/// A scheme of placement, changes, and the fingerprints of what they move and of a sample; see [`plan_fingerprint`].
+/// Golden rebalancing plans: placement scheme, changes, and the fingerprints from [`plan_fingerprint`].
 pub const PLANS: &[(&str, &str, &str)] = &[
     ("mod", "add; remove n2; grow 1.5", "g6ysd07 mknc36t"),
     ("fixed 1000", "add 3 weight 2; fail n0; remove n1", "5z60cpx jegmdzn"),
@@ -125,7 +125,7 @@ pub const PLANS: &[(&str, &str, &str)] = &[
     ("jump", "add 3 weight 2; remove n12", "sshf9jz n02d7rx"),
 ];
 
-/// Kinds of keys, the requests for them, and the fingerprint of where they lie; see [`placed_fingerprint`].
+/// Golden key placements: data set, access pattern, and the fingerprint from [`placed_fingerprint`].
 pub const PLACED: &[(DataKind, Access, &str)] = &[
     (DataKind::Users, Access::Zipf { exponent_hundredths: 107 }, "cxk0akb"),
     (DataKind::Names, Access::Zipf { exponent_hundredths: 64 }, "cryqzg7"),
@@ -135,29 +135,29 @@ pub const PLACED: &[(DataKind, Access, &str)] = &[
     (DataKind::Sensors, Access::Celebrity { percent: 99 }, "zksa082"),
 ];
 
-/// Everything that steps can do, for five replicas or more and three clients.
+/// A scenario that uses every kind of step. Needs at least five replicas and three clients.
 pub const STEPS: &str = "0..1990/10 write c0 x;3..1993/10 read c1 x;5..1995/10 add c2 cart=milk;7..507/50 add c0 cart=egg;\
     0 write c1 money=500;9..909/100 withdraw c2 money=60;100 slow r1 30;300 slow r1 0;0 skew r2 -40;400 crash r3;\
     500 restart r3;600 partition r0 c0 | r1 r2 c1 c2;700 heal;800 partition r1 > r0;900 heal;950 hold r0 > r2;\
     990 release;1000 hold m900;1100 release m900;1200 drop m1500;1200.5..1210.5/1 duplicate m1510";
 
-/// What is asked of several leaders besides: counts, which they may merge.
+/// Extra steps for multi-leader runs: counter increments, which leaders can merge.
 pub const INCREMENTS: &str = "4..1984/20 increment c0 likes=1;14..1994/20 increment c1 likes=2";
 
-/// What the simulation of a scenario gives here: its fingerprint text, or the fault.
+/// Simulates a diagram's outages and returns the fingerprint, or an error message.
 pub fn fingerprint(diagram: &str, seed: u64) -> Result<String, String> {
     let diagram: Diagram = diagram.parse().map_err(text)?;
     simulate(&diagram, &Settings::new(seed)).map(|run| run.fingerprint_text()).map_err(text)
 }
 
-/// What the evaluation of a diagram gives here: the bits of the system's unavailability, or the fault.
+/// Evaluates a diagram and returns the bits of the system's unavailability, or an error message.
 pub fn down_bits(diagram: &str, beta_percent: u32) -> Result<u64, String> {
     let diagram: Diagram = diagram.parse().map_err(text)?;
     let common_cause = CommonCause::new(beta_percent.into()).map_err(text)?;
     evaluate(&diagram, common_cause).map(|result| result.system.down.to_bits()).map_err(text)
 }
 
-/// What a run of [`STEPS`] gives here: its fingerprint, or the fault.
+/// Runs [`STEPS`] and returns the trace's fingerprint, or an error message.
 pub fn run_fingerprint(protocol: &str, latency: &str) -> Result<String, String> {
     let latency: Latency = latency.parse().map_err(text)?;
     let (steps, bad) = parse_steps(STEPS);
@@ -196,8 +196,8 @@ pub fn run_fingerprint(protocol: &str, latency: &str) -> Result<String, String> 
     })
 }
 
-/// What changes of ten nodes with 20,000 keys give here, and a sample of the first change: their fingerprints, or the
-/// fault. One of the nodes has four times the weight of the others.
+/// Applies `changes` to ten nodes with 20,000 keys. Returns the fingerprints of the plan and of a sample of the first
+/// change, or an error message. One node has four times the weight of the others.
 pub fn plan_fingerprint(scheme: &str, changes: &str) -> Result<String, String> {
     let mut nodes = equal_nodes(10);
     nodes[5].weight = 4;
@@ -209,8 +209,8 @@ pub fn plan_fingerprint(scheme: &str, changes: &str) -> Result<String, String> {
     Ok(format!("{} {}", outcome.fingerprint(), sampled.fingerprint()))
 }
 
-/// What placing 20,000 keys on 64 shards gives here, with the hottest three names salted and a request for the next
-/// hundred keys: the fingerprint of keys, requests, loads of all five strategies, and what is touched.
+/// Places 20,000 keys on 64 shards, salts the three hottest and runs a range query for 100 keys. Returns a fingerprint
+/// of the keys, the traffic, the loads under all five strategies and the query's fan-out.
 pub fn placed_fingerprint(kind: DataKind, access: Access) -> String {
     let keys = Rc::new(job::run(generate(Dataset { kind, n: 20_000, seed: 5 })));
     let traffic = Rc::new(job::run(traffic(access, Some(kind), keys.clone(), 5)));
@@ -234,7 +234,7 @@ pub fn placed_fingerprint(kind: DataKind, access: Access) -> String {
     short_name(hash.mixed())
 }
 
-/// What a run over time gives here: its fingerprint, or the fault.
+/// Runs the named overload or routing simulation and returns its fingerprint, or an error message.
 pub fn over_time_fingerprint(name: &str, seed: u64) -> Result<String, String> {
     let human = Overload { decider: Decider::Human, after_min: 3, order: Order::AddNode, seed, ..Overload::DEFAULT };
     let cluster = Overload { seed, ..Overload::DEFAULT };
@@ -256,7 +256,7 @@ pub fn over_time_fingerprint(name: &str, seed: u64) -> Result<String, String> {
     }
 }
 
-/// The fingerprint with a leader and a follower at each of three sites.
+/// Returns the fingerprint of a multi-leader run with one leader and one follower at each of three sites.
 fn several_leaders(topology: Topology, conflicts: Conflicts, mut setup: Setup) -> String {
     let protocol = MultiLeader { followers: 1, topology, conflicts, retry: Tick(50_000), ..MultiLeader::new(3) };
     setup.n_replicas = protocol.n_replicas();
@@ -265,7 +265,7 @@ fn several_leaders(topology: Topology, conflicts: Conflicts, mut setup: Setup) -
     run(&protocol, &setup).trace.fingerprint()
 }
 
-/// A leader of five that is soon overloaded, so that the others choose one after the other.
+/// Returns a cluster of five whose leader is soon overloaded, which causes repeated failovers.
 fn single_leader(is_safe: bool) -> SingleLeader {
     let failover = Failover {
         ping: Tick(10_000),

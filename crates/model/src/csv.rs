@@ -1,32 +1,32 @@
-//! The cells of a table as text: comma-separated values (RFC 4180), and what people make of them.
+//! CSV tokeniser (RFC 4180), with the variations that people type by hand.
 //!
 //! ```text
 //! Smith,120          "Smith, John",120          "the ""great""",7
 //! ```
 //!
-//! All tables are read by this: lists of keys ([`placement::own`](crate::placement::own)), and the decks and backups of
-//! the playground. Whoever reads one says what separates its cells and takes cell after cell.
+//! Every table import uses it: key lists ([`placement::key_import`](crate::placement::key_import)) and the app's decks
+//! and backups. The caller chooses the separator and iterates over the cells.
 //!
-//! The usual libraries take what follows a forgotten quote for one cell, to the end of the file, and say nothing. Here
-//! it is a fault of its cell, so that the lines after it can still be read.
+//! The usual libraries silently treat everything after an unclosed quote as one cell, up to the end of the file. Here
+//! it is an error in that cell alone, so the following lines can still be parsed.
 
 use std::fmt;
 
-/// How the cells of a table are written.
+/// Separator and quoting rules of a CSV file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Form {
-    /// What stands between cells: an ASCII character. A bar may stand in a cell behind a backslash, as in Markdown.
+    /// ASCII separator. If it is `|`, a cell can contain an escaped `\|`, as in Markdown.
     pub separator: u8,
-    /// Whether spaces may stand around the quotes of a cell, as people type them.
+    /// Whether spaces are allowed around a quoted cell.
     pub is_spaced: bool,
 }
 
-/// What is wrong with the quotes of a cell.
+/// A quoting error in a cell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BadQuote {
     /// The cell begins with a quote that is not closed.
     Open,
-    /// Something follows the quote that closes the cell.
+    /// Text follows the closing quote.
     Followed,
 }
 
@@ -41,25 +41,25 @@ impl fmt::Display for BadQuote {
 
 impl std::error::Error for BadQuote {}
 
-/// Where the next byte of a table stands.
+/// State of the CSV tokeniser before the next byte.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
     /// At the start of a cell.
     Start,
-    /// In a cell without quotes.
+    /// In an unquoted cell.
     Plain,
-    /// Behind the backslash that may guard a bar.
+    /// After a backslash, which may escape a `|`.
     Guarded,
     /// Within quotes.
     Quoted,
-    /// Behind a quote that closes the cell, or is the first of two.
+    /// After a quote that either closes the cell or is the first of a doubled quote.
     Closed,
-    /// Behind a closed cell and a space.
+    /// After a closing quote and a space.
     Ended,
 }
 
 impl Place {
-    /// Where the byte after this one stands.
+    /// Returns the state after consuming `byte`.
     pub fn after(self, byte: u8, form: Form) -> Place {
         match (self, byte) {
             (Place::Quoted, b'"') => Place::Closed,
@@ -74,10 +74,10 @@ impl Place {
     }
 }
 
-/// The length in bytes of the cell that a text begins with: up to a separator, the end of its line, or the end.
+/// Returns the length in bytes of the first cell of `text`, which ends at a separator, a line break or the end.
 ///
 /// # Errors
-/// What is wrong with its quotes.
+/// Fails if the cell's quotes are malformed.
 pub fn cell_length(text: &[u8], form: Form) -> Result<usize, BadQuote> {
     let mut place = Place::Start;
     for (at, &byte) in text.iter().enumerate() {
@@ -94,7 +94,7 @@ pub fn cell_length(text: &[u8], form: Form) -> Result<usize, BadQuote> {
     if place == Place::Quoted { Err(BadQuote::Open) } else { Ok(text.len()) }
 }
 
-/// Adds what a cell says: without its quotes, of which two mean one, and without the backslash before a bar.
+/// Appends the cell's content to `text`, removing the enclosing quotes and unescaping `""` and `\|`.
 pub fn unquote(cell: &[u8], form: Form, text: &mut Vec<u8>) {
     let trimmed = if form.is_spaced { cell.trim_ascii() } else { cell };
     if trimmed.len() < 2 || !trimmed.starts_with(b"\"") {
@@ -113,9 +113,9 @@ pub fn unquote(cell: &[u8], form: Form, text: &mut Vec<u8>) {
     }
 }
 
-/// The cells of a row, as they are written. A bad one is the last.
+/// Iterator over the raw cells of a row. It ends after the first error.
 pub struct Cells<'a> {
-    /// Nothing once the last cell was given.
+    /// `None` after the last cell.
     rest: Option<&'a [u8]>,
     form: Form,
 }
@@ -144,7 +144,7 @@ impl<'a> Iterator for Cells<'a> {
 mod tests {
     use super::*;
 
-    /// The cells of a row in brackets, or what is wrong with one.
+    /// Asserts a row's parse, written as cells in brackets followed by any error.
     fn check(row: &str, separator: u8, is_spaced: bool, expect: &str) {
         let form = Form { separator, is_spaced };
         let shown = Cells::new(row.as_bytes(), form).map(|cell| match cell {

@@ -1,15 +1,15 @@
-//! Exact decimals, as people type them: `99.95` is 9995 hundredths and never 99.9500000000000028.
+//! Exact decimal numbers for user input: `99.95` is 9995 hundredths, never 99.9500000000000028.
 //!
-//! A decimal is its digits and a scale (how many of them stand behind the point). Trailing zeros behind the point carry
-//! no meaning here, so `99.90` and `99.9` are the same value and are written `99.9`.
+//! A decimal consists of its digits and a scale (the number of fractional digits). Trailing fractional zeros are
+//! dropped, so `99.90` and `99.9` are equal and both display as `99.9`.
 //!
-//! Left out: signs and exponents, which no input of ours needs.
+//! Signs and exponents are not supported, because no input needs them.
 
 use std::cmp::Ordering;
 use std::fmt;
 use std::str::FromStr;
 
-/// The greatest number of significant digits, and of digits behind the point.
+/// Maximum number of significant digits, and of fractional digits.
 pub const DIGITS_MAX: usize = 18;
 
 /// A number from 0 to 999,999,999,999,999,999, exact, with at most [`DIGITS_MAX`] significant digits.
@@ -19,12 +19,12 @@ pub struct Decimal {
     scale: u8,
 }
 
-/// Why a text is not a [`Decimal`].
+/// Error returned when parsing a [`Decimal`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DecimalError {
-    /// Not digits with at most one point; holds the text.
+    /// The input, which is not digits with at most one decimal point.
     NotANumber(String),
-    /// More than [`DIGITS_MAX`] significant digits or digits behind the point; holds the text.
+    /// The input, which has more than [`DIGITS_MAX`] significant or fractional digits.
     TooLong(String),
 }
 
@@ -32,7 +32,7 @@ impl Decimal {
     /// Zero.
     pub const ZERO: Decimal = Decimal { digits: 0, scale: 0 };
 
-    /// `digits` · 10^−`scale`, or `None` beyond [`DIGITS_MAX`] digits.
+    /// Returns `digits` · 10^−`scale`, or `None` if that needs more than [`DIGITS_MAX`] digits.
     pub fn new(digits: u64, scale: u8) -> Option<Decimal> {
         let (mut digits, mut scale) = (digits, scale);
         while scale > 0 && digits % 10 == 0 {
@@ -43,24 +43,24 @@ impl Decimal {
         fits.then_some(Decimal { digits, scale })
     }
 
-    /// The digits without the point: 9995 for `99.95`.
+    /// Returns the digits without the point: 9995 for `99.95`.
     pub fn digits(self) -> u64 {
         self.digits
     }
 
-    /// How many of the digits stand behind the point: 2 for `99.95`.
+    /// Returns the number of fractional digits: 2 for `99.95`.
     pub fn scale(self) -> u8 {
         self.scale
     }
 
-    /// `whole` minus this, as a count of units of 10^−scale; `None` where this is more than `whole`.
+    /// Returns `whole - self` in units of 10^−scale, or `None` if that is negative.
     ///
-    /// `Decimal::complement` of `99.9` to 100 is 1 (a tenth): the subtraction happens in integers, so nothing cancels.
+    /// The complement of `99.9` to 100 is 1 (tenth). Subtracting integers avoids catastrophic cancellation.
     pub fn complement(self, whole: u64) -> Option<u128> {
         (u128::from(whole) * self.unit()).checked_sub(u128::from(self.digits))
     }
 
-    /// 10^scale, the number of the smallest units in one.
+    /// Returns 10^scale.
     pub fn unit(self) -> u128 {
         10u128.pow(u32::from(self.scale))
     }
@@ -91,7 +91,7 @@ impl fmt::Display for Decimal {
     }
 }
 
-/// `value` · 10^−`places` without zeros at the end behind the point; at most 18 places.
+/// Formats `value` · 10^−`places` without trailing fractional zeros. `places` is at most 18.
 pub(crate) fn fixed(value: u64, places: usize) -> String {
     let unit = 10u64.pow(places as u32);
     let text = format!("{}.{:0places$}", value / unit, value % unit);

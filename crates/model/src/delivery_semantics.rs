@@ -1,35 +1,36 @@
-//! A payment that must happen once, and servers that crash.
+//! Delivery semantics: at-most-once, at-least-once and exactly-once processing of a payment by consumers that crash.
 //!
-//! A queue hands the payment to a server, which does three things about it: it takes the money, it notes the payment's
-//! number, and it tells the queue that all is done. A server can crash between any two steps. If the queue hears
-//! nothing, it hands the payment to the next server, which first looks whether the number is noted.
+//! A message queue delivers the payment to a server, which performs three steps: it charges the customer, records the
+//! payment's idempotency key, and acknowledges the message. A server can crash between any two steps. If no
+//! acknowledgement arrives within the visibility timeout, the queue redelivers the payment to the next server, which
+//! first checks whether the key is recorded.
 //!
 //! ```text
-//! A: takes the money, crashes      B: finds no number, takes the money again      the customer has paid twice
+//! A: charges, crashes      B: finds no key, charges again      the customer has paid twice
 //! ```
 //!
-//! [`table`] runs the same plan once for each place where a server can crash. No luck is involved, so what holds in
-//! every row always holds. This is why the simulator is not used here: it crashes a replica at a given time, and this
-//! table needs a crash between two steps, whatever the time.
+//! [`table`] runs the same plan once for each crash point. There is no randomness, so a property that holds in every
+//! row always holds. The simulator is not used because it crashes a replica at a given time, whereas a crash point lies
+//! between two steps.
 //!
-//! What is left out: lost messages (a lost “done” has the effect of a crash just before it), and queues that refuse a
-//! late “done” (Amazon SQS may). How often messages come again if they are lost by chance is in
+//! Not modelled: lost messages (a lost acknowledgement has the same effect as a crash just before it), and queues that
+//! reject a late acknowledgement (Amazon SQS may). For redelivery rates under random message loss, see
 //! [`maths::delivery`](crate::maths::delivery).
 
 use crate::tick::Tick;
 
-/// What a server does about a payment.
+/// A step in a server's processing of a payment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Step {
-    /// It takes the money.
+    /// Charges the customer.
     Pay,
-    /// It writes down that this number has been dealt with.
+    /// Records the idempotency key.
     Note,
-    /// It tells the queue that the payment is done, and the queue forgets it.
+    /// Acknowledges the message, which removes it from the queue.
     Confirm,
 }
 
-/// All orders of the three steps.
+/// All permutations of the three steps.
 pub const ORDERS: [[Step; 3]; 6] = [
     [Step::Pay, Step::Note, Step::Confirm],
     [Step::Pay, Step::Confirm, Step::Note],
@@ -39,90 +40,91 @@ pub const ORDERS: [[Step; 3]; 6] = [
     [Step::Confirm, Step::Note, Step::Pay],
 ];
 
-/// What has a number of its own.
+/// Scope of the idempotency key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Numbered {
-    /// The payment: every try has the same number.
+    /// One key per payment, shared by all attempts.
     Payment,
-    /// Each try, so a server never finds the number of an earlier one.
+    /// A new key per attempt, so a server never finds the key of an earlier one.
     Try,
-    /// Nothing, and no server notes anything.
+    /// No idempotency key; servers record nothing.
     Nothing,
 }
 
-/// How the first attempt to take the money ends.
+/// Outcome of the first attempt to charge the customer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FirstTry {
-    /// The money is taken.
+    /// The charge succeeds.
     Works,
-    /// With an error, which is noted with the number: later tries get the same error.
+    /// The charge fails and the error is stored with the key, so retries get the same error.
     FailsAndIsNoted,
-    /// With an error, and nothing is noted.
+    /// The charge fails and nothing is stored.
     Fails,
 }
 
-/// How servers deal with a payment, and what goes wrong.
+/// Configuration of a run: how servers process the payment, and which faults occur.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Plan {
-    /// Each step once.
+    /// Order of the steps; each occurs once.
     pub order: [Step; 3],
-    /// Two steps in one transaction, which is done where the first of them stands: both happen, or neither.
+    /// Two steps that form one atomic transaction, executed at the position of the earlier one.
     pub tied: Option<[Step; 2]>,
+    /// Scope of the idempotency key.
     pub numbered: Numbered,
     pub first_try: FirstTry,
-    /// How long the queue waits for “done” before it hands the payment to the next server; more than nothing.
+    /// Visibility timeout: how long the queue waits for an acknowledgement before it redelivers. Must be positive.
     pub hidden: Tick,
-    /// After so many tries the queue puts the payment aside; at least 1.
+    /// Deliveries after which the payment is dead-lettered; at least 1.
     pub tries_max: u8,
-    /// How long taking the money takes.
+    /// Duration of the charge.
     pub work: Tick,
-    /// How long a number is kept; for ever if none.
+    /// Time to live of a recorded key; `None` means for ever.
     pub kept: Option<Tick>,
-    /// How many servers crash at the same place, one after the other.
+    /// Number of successive servers that crash at the same crash point.
     pub crashes: u8,
 }
 
-/// Something that happened in a run.
+/// An event in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {
     pub at: Tick,
-    /// The server, from 0; of a payment put aside, the last that had it.
+    /// Index of the server, from 0. For a dead-lettered payment, the last server that received it.
     pub server: u8,
     pub what: What,
 }
 
-/// What happened.
+/// The kind of an [`Event`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum What {
-    /// The queue handed the payment to the server.
+    /// The queue delivered the payment to the server.
     Taken,
-    /// The server found the number: the payment is done, or ended in an error.
+    /// Duplicate detected: the key was already recorded, with a success or an error.
     Known { is_error: bool },
-    /// The server did a step.
+    /// The server completed a step.
     Did(Step),
-    /// The server tried to take the money, and got an error.
+    /// The charge failed.
     Failed,
-    /// The server's transaction was undone: another server has noted the number, or told the queue.
+    /// The transaction was rolled back because another server had recorded the key or acknowledged the message.
     Undone,
     /// The server crashed before this unit of [`Plan::units`].
     Crashed { before: usize },
-    /// The queue gave up.
+    /// The payment was moved to the dead-letter queue.
     PutAside,
 }
 
-/// What came of a payment.
+/// Result of processing one payment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DeliveryRun {
-    /// Before which unit of [`Plan::units`] servers crashed, if they did.
+    /// The crash point, if any: index of the unit of [`Plan::units`] before which servers crashed.
     pub crash: Option<usize>,
-    /// How often the customer has paid.
+    /// Number of times the customer was charged.
     pub n_paid: u8,
-    /// In the order of time.
+    /// Events in chronological order.
     pub events: Vec<Event>,
 }
 
 impl Plan {
-    /// The steps in their order. Those that stand together happen together.
+    /// Returns the steps in order, grouped into atomic units.
     pub fn units(&self) -> Vec<Vec<Step>> {
         let mut units: Vec<Vec<Step>> = Vec::new();
         let is_tied = |step: &Step| self.tied.is_some_and(|tied| tied.contains(step));
@@ -139,13 +141,13 @@ impl Plan {
     }
 }
 
-/// A run without a crash, then one for each place where a server can crash.
+/// Runs the plan without a crash, then once for each crash point.
 pub fn table(plan: &Plan) -> Vec<DeliveryRun> {
     let n_places = if plan.crashes == 0 { 0 } else { plan.units().len() };
     std::iter::once(None).chain((0..n_places).map(Some)).map(|crash| run(plan, crash)).collect()
 }
 
-/// What happens if servers crash just before a unit of [`Plan::units`], or never.
+/// Runs the plan with a crash just before the given unit of [`Plan::units`], or without a crash.
 pub fn run(plan: &Plan, crash: Option<usize>) -> DeliveryRun {
     let mut making = Making {
         plan,
@@ -178,32 +180,32 @@ pub fn run(plan: &Plan, crash: Option<usize>) -> DeliveryRun {
     }
 }
 
-/// What a server is at.
+/// A unit that a server is executing.
 struct Task {
-    /// When it will be done.
+    /// Completion time.
     at: Tick,
     server: u8,
     unit: usize,
-    /// Whether the number was noted already, so that only “done” is left to say.
+    /// Whether the key was already recorded, so that only the acknowledgement remains.
     is_known: bool,
 }
 
-/// A number that was noted.
+/// A recorded idempotency key.
 struct Noted {
     at: Tick,
     server: u8,
     is_error: bool,
 }
 
-/// A run in the making.
+/// State of a run in progress.
 struct Making<'a> {
     plan: &'a Plan,
     units: Vec<Vec<Step>>,
     tasks: Vec<Task>,
     notes: Vec<Noted>,
-    /// Whether the queue has the payment no more.
+    /// Whether the message has left the queue (acknowledged or dead-lettered).
     is_gone: bool,
-    /// Whether anybody has tried to take the money.
+    /// Whether any server has attempted the charge.
     has_tried: bool,
     run: DeliveryRun,
 }
@@ -213,7 +215,7 @@ impl Making<'_> {
         self.run.events.push(Event { at, server, what: kind });
     }
 
-    /// What is noted of the number that a server has: whether it was an error.
+    /// Looks up the server's idempotency key. Returns whether the stored result is an error.
     fn noted(&self, at: Tick, server: u8) -> Option<bool> {
         let is_same = |note: &&Noted| self.plan.numbered == Numbered::Payment || note.server == server;
         let is_kept = |note: &&Noted| self.plan.kept.is_none_or(|kept| at < note.at + kept);
@@ -233,14 +235,14 @@ impl Making<'_> {
         }
     }
 
-    /// Goes on with a unit, if there is one left, and if the server does not crash before it.
+    /// Starts the given unit, unless there is none left or the server crashes before it.
     fn begin(&mut self, at: Tick, server: u8, unit: usize) {
         let Some(steps) = self.units.get(unit) else { return };
         let work = if steps.contains(&Step::Pay) { self.plan.work } else { Tick::ZERO };
         self.add(Task { at: at + work, server, unit, is_known: false }, at);
     }
 
-    /// Tells the queue about a payment that was dealt with before.
+    /// Acknowledges a duplicate without processing it.
     fn confirm_only(&mut self, at: Tick, server: u8) {
         let unit = self.units.iter().position(|steps| steps.contains(&Step::Confirm)).unwrap_or_default();
         self.add(Task { at, server, unit, is_known: true }, at);
@@ -283,7 +285,7 @@ impl Making<'_> {
         self.begin(at, server, unit + 1);
     }
 
-    /// The server gives up, and the queue will hand the payment to another one.
+    /// Abandons the attempt after a failed charge; the queue will redeliver.
     fn fail(&mut self, at: Tick, server: u8) {
         self.tell(at, server, What::Failed);
         if self.plan.first_try == FirstTry::FailsAndIsNoted && self.plan.numbered != Numbered::Nothing {
@@ -292,7 +294,7 @@ impl Making<'_> {
     }
 }
 
-/// The earlier name of [`DeliveryRun`].
+/// Deprecated alias of [`DeliveryRun`].
 #[deprecated(note = "now `DeliveryRun`")]
 pub type Run = DeliveryRun;
 
@@ -313,13 +315,13 @@ mod tests {
     };
     const PAY_AND_NOTE: Option<[Step; 2]> = Some([Step::Pay, Step::Note]);
 
-    /// How often the customer pays: without a crash, then for each place of one.
+    /// Returns the number of charges without a crash, then for each crash point.
     fn paid(plan: Plan) -> Vec<u8> {
         table(&plan).iter().map(|run| run.n_paid).collect()
     }
 
-    /// The same by a rule in place of a run: the next server does all, or nothing if it finds the number, or there is
-    /// none because the queue has forgotten the payment.
+    /// Oracle for `paid`: the next server repeats everything, unless it finds the key or the message was already
+    /// acknowledged.
     fn paid_by_rule(order: [Step; 3]) -> Vec<u8> {
         let after = |place: usize| {
             let done = &order[..place];

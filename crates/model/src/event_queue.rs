@@ -1,15 +1,15 @@
-//! What is to come in a run, by time and then by the order of asking.
+//! The simulator's event queue: a priority queue ordered by virtual time, then by insertion order.
 //!
-//! Most entries are time-outs that lie far ahead, while most of what happens next is a message that arrives soon. So
-//! there are two heaps, and a message finds its place among a few dozen entries instead of a thousand.
+//! Most entries are timeouts far in the future, while the next event is usually a message that arrives soon. Timeouts
+//! therefore have their own heap, and a message is inserted among a few dozen entries instead of a thousand.
 //!
-//! The heaps are our own: the standard library's compares by calls where the program is compiled for size.
+//! The binary heaps are hand-written because `BinaryHeap` does not inline its comparisons when optimised for size.
 
 use crate::ids::{MessageId, OpId};
 use crate::tick::Tick;
 use crate::world::TIME_MAX;
 
-/// What can be due.
+/// An event that is scheduled but has not happened yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Due {
     Step(u16),
@@ -17,17 +17,17 @@ pub enum Due {
         message: MessageId,
         is_background: bool,
     },
-    /// A timer of a replica, by its place among the timers.
+    /// A replica's timer; `timer` is its index in the simulator's timer table.
     Timer {
         replica: u8,
         timer: u32,
         is_background: bool,
     },
-    /// A client's patience with an operation ends.
+    /// The client timeout of an operation.
     GivesUp(OpId),
-    /// People who go on and on begin anew.
+    /// The start of a closed-loop round.
     Round,
-    /// One of them has its turn, by its place in the round.
+    /// A closed-loop request, by its index in the round.
     Turn(u8),
 }
 
@@ -37,44 +37,45 @@ impl Due {
         matches!(self, Due::Timer { is_background: true, .. } | Due::Arrival { is_background: true, .. })
     }
 
-    /// Whether the run waits for it. A client that waits keeps the run going by itself.
+    /// Returns whether the run must continue until this event. Client timeouts do not count, because a pending
+    /// operation already keeps the run alive.
     #[inline(always)]
     pub fn keeps_alive(self) -> bool {
         !self.is_background() && !matches!(self, Due::GivesUp(_))
     }
 }
 
-/// What is to come, in 16 bytes.
+/// A 16-byte heap entry.
 #[derive(Clone, Copy)]
 struct Entry {
-    /// The time in microseconds, which is at most [`TIME_MAX`] and one, and then a number: steps have their place in
-    /// the scenario, all else comes behind them in the order of asking. So no two are equal.
+    /// Unique sort key: the time in microseconds (at most [`TIME_MAX`] + 1) in the high half, a sequence number in the
+    /// low half. A step's number is its index in the scenario; all other events follow in insertion order.
     key: u64,
     due: Due,
 }
 
-/// All that is to come.
+/// Priority queue of scheduled events.
 pub struct Agenda {
-    /// Binary heaps with the earliest entry first: that of time-outs, and that of everything else.
+    /// Two min-heaps: one for timers and timeouts, one for everything else.
     heaps: [Vec<Entry>; 2],
-    /// The number of the next entry that is no step.
+    /// Sequence number of the next entry that is not a step.
     next_number: u32,
-    /// How many entries keep the run alive. Whoever lets one of them happen counts it off.
+    /// Number of entries that keep the run alive. The caller decrements it when it processes one.
     pub n_alive: usize,
 }
 
 impl Agenda {
-    /// For a scenario of so many steps.
+    /// Creates a queue for a scenario of `n_steps` steps.
     pub fn new(n_steps: usize) -> Agenda {
         Agenda { heaps: [Vec::with_capacity(16), Vec::with_capacity(16)], next_number: n_steps as u32, n_alive: 0 }
     }
 
-    /// Adds an entry. A step must have only one at a time, however often it is repeated.
+    /// Schedules an event. A repeating step must have at most one entry at a time.
     pub fn add(&mut self, at: Tick, due: Due) {
         self.n_alive += usize::from(due.keeps_alive());
         let number = if let Due::Step(step) = due { step.into() } else { self.next_number };
         self.next_number += u32::from(!matches!(due, Due::Step(_)));
-        // What is later than the latest time is never reached.
+        // Events after `TIME_MAX` are never reached, so their time can be clamped.
         let entry = Entry { key: at.0.min(TIME_MAX.0 + 1) << 32 | u64::from(number), due };
         let heap = &mut self.heaps[usize::from(!matches!(due, Due::Timer { .. } | Due::GivesUp(_)))];
         heap.push(entry);
@@ -82,18 +83,18 @@ impl Agenda {
         rise(heap, last, entry);
     }
 
-    /// The earliest entry.
+    /// Returns the earliest event and its time.
     #[inline(always)]
     pub fn first(&self) -> Option<(Tick, Due)> {
         self.heaps[self.earlier()].first().map(|entry| (Tick(entry.key >> 32), entry.due))
     }
 
-    /// Takes the earliest entry away.
+    /// Removes the earliest event.
     pub fn remove_first(&mut self) {
         let heap = &mut self.heaps[self.earlier()];
         let Some(last) = heap.pop().filter(|_| !heap.is_empty()) else { return };
         let heap = heap.as_mut_slice();
-        // The gap sinks to the bottom, since the last entry mostly belongs there.
+        // Sift the hole all the way down first, because the last entry usually belongs near the bottom.
         let (mut gap, mut child) = (0, 1);
         while child < heap.len() {
             if child + 1 < heap.len() {
@@ -105,7 +106,7 @@ impl Agenda {
         rise(heap, gap, last);
     }
 
-    /// Which heap has the earliest entry.
+    /// Returns the index of the heap with the earliest entry.
     #[inline(always)]
     fn earlier(&self) -> usize {
         let [time_outs, others] = &self.heaps;
@@ -116,7 +117,7 @@ impl Agenda {
     }
 }
 
-/// Puts an entry into a gap of the heap, or as far above it as it belongs.
+/// Inserts `entry` at `hole` and moves it up until the heap is ordered.
 #[inline(always)]
 fn rise(heap: &mut [Entry], mut gap: usize, entry: Entry) {
     while gap > 0 && entry.key < heap[(gap - 1) / 2].key {

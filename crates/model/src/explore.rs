@@ -1,18 +1,17 @@
-//! Every order in which messages can arrive: a search through all states that a small cluster can reach.
+//! Explicit-state model checker: breadth-first search over every message ordering of a small cluster.
 //!
-//! Time is left out: in each state, any message under way may be the next to arrive, any client the next to ask, and,
-//! as far as the [`Scope`] allows, any timer may run out, any message be lost and any replica crash and start again.
-//! Clients are at their replica, so that an operation lasts exactly from the arrival of its request to the answer.
-//! States that were reached before are not visited again, however different the ways there; they are told apart by a
-//! hash of what their parts look like when printed.
+//! There is no time. In each state, any in-flight message may arrive next and any client may send its next request.
+//! Within the limits of the [`Scope`], any timer may also fire, any message may be lost and any replica may crash and
+//! restart. Clients are co-located with their replica, so an operation lasts exactly from the arrival of its request to
+//! the response. Visited states are deduplicated by a hash of their `Debug` output.
 //!
-//! A property that holds in all states of a small scope is no proof for larger ones, yet most mistakes show in small
-//! ones (Jackson, "Software Abstractions", 2006, calls this the small scope hypothesis).
+//! A property that holds in a small scope is not proved for larger ones, but most bugs show up in small ones (the small
+//! scope hypothesis: Jackson, "Software Abstractions", 2006).
 //!
-//! The number of states grows very fast: three replicas and two or three operations are what one can wait for.
+//! The state space grows very fast. The practical limit is three replicas and two or three operations.
 //!
-//! States are visited by the number of steps that lead to them, so the first one that breaks a promise has the shortest
-//! way ([`State::path`]):
+//! Because the search is breadth-first, the first state that violates a property is a shortest counterexample
+//! ([`State::path`]):
 //!
 //! ```
 //! use faultline_model::explore::find;
@@ -44,28 +43,28 @@ use crate::tick::Tick;
 use crate::trace::reply_text;
 use crate::version::VersionVector;
 
-/// What may happen.
+/// Bounds of a search.
 #[derive(Clone, Debug)]
 pub struct Scope {
     pub n_replicas: u8,
-    /// What each client asks, one after another.
+    /// Each client's requests, in order.
     pub scripts: Vec<Vec<Ask>>,
     pub faults: Faults,
-    /// Whether what a replica sends back arrives with the message that it answers, or is lost: far fewer states.
+    /// Whether a reply is delivered (or lost) in the same transition as its request. This gives far fewer states.
     pub has_instant_replies: bool,
-    /// The search ends after so many states.
+    /// Maximum number of states to visit.
     pub n_states_max: usize,
 }
 
-/// The most states of a scope that is read from a text.
+/// State limit of a scope built by [`Scope::from_requests`].
 const STATES_MAX: usize = 1_000_000;
 
 impl Scope {
-    /// What the clients of a cluster ask, on lines or between semicolons, each client one after another: `write c0 r0
-    /// x=1; read c1 r1 x`. Nothing goes wrong, unless `faults` is changed.
+    /// Parses client requests separated by newlines or semicolons: `write c0 r0 x=1; read c1 r1 x`. Each client sends
+    /// its requests in order. There are no faults unless `faults` is changed.
     ///
     /// # Errors
-    /// Names the first line that is no request, or that speaks of a replica which is not there.
+    /// Returns the first line that is not a request or that names a replica outside the cluster.
     pub fn of(cluster: &impl Cluster, asks: &str) -> Result<Scope, SetupError> {
         let n_replicas = cluster.n_replicas();
         let mut scripts: Vec<Vec<Ask>> = Vec::new();
@@ -85,37 +84,37 @@ impl Scope {
     }
 }
 
-/// How often something may go wrong.
+/// Fault budget of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub struct Faults {
-    /// How many messages may be lost.
+    /// Maximum number of lost messages.
     pub n_losses: u8,
-    /// How many timers may run out, of those that change anything.
+    /// Maximum number of timers that fire, not counting those that have no effect.
     pub n_timers: u8,
-    /// How many times a replica may crash; it starts again at once.
+    /// Maximum number of crashes. A crashed replica restarts immediately.
     pub n_crashes: u8,
 }
 
-/// What can be explored: a protocol whose parts can be printed.
+/// A protocol whose state, messages and timers implement `Debug`, so that they can be hashed.
 pub trait Explorable: Protocol<Replica: Debug, Message: Debug, Timer: Debug + Clone> {}
 
 impl<P: Protocol<Replica: Debug, Message: Debug, Timer: Debug + Clone>> Explorable for P {}
 
-/// A cluster at a moment.
+/// A global state of the cluster.
 pub struct State<P: Explorable> {
     history: Hashed<Vec<Operation>>,
     replicas: Vec<Hashed<P::Replica>>,
     letters: Vec<Hashed<Letter<P::Message>>>,
     timers: Vec<Hashed<(u8, P::Timer)>>,
     contexts: Hashed<Vec<VersionVector>>,
-    /// How far each client is in its script.
+    /// Number of requests that each client has sent.
     asked: Vec<usize>,
-    /// What may still go wrong.
+    /// Remaining fault budget.
     faults: Faults,
     way: Option<Rc<Way<P>>>,
 }
 
-/// What led to a state, the last of it first. States share the beginnings of their ways.
+/// The transitions that led to a state, as a linked list with the latest first. States share common prefixes.
 struct Way<P: Explorable> {
     before: Option<Rc<Way<P>>>,
     what: Happened<P>,
@@ -125,17 +124,17 @@ enum Happened<P: Explorable> {
     Asked(OpId),
     Answered(OpId),
     Arrived(Rc<Letter<P::Message>>),
-    /// The same, and what was sent back is lost.
+    /// The message was delivered, but the reply was lost.
     ArrivedInVain(Rc<Letter<P::Message>>),
     Lost(Rc<Letter<P::Message>>),
     RanOut(Rc<(u8, P::Timer)>),
     Crashed(u8),
 }
 
-/// A part that states share, and its hash.
+/// A copy-on-write part of a state, with its cached hash.
 struct Hashed<T>(Rc<T>, u64);
 
-/// A message on its way.
+/// An in-flight message.
 #[derive(Debug)]
 struct Letter<M> {
     from: u8,
@@ -143,27 +142,27 @@ struct Letter<M> {
     message: M,
 }
 
-/// What happens next, by the places in the state.
+/// An enabled transition. The payload is an index into the state's clients, messages, timers or replicas.
 #[derive(Clone, Copy, Debug)]
 enum Choice {
     Ask(usize),
     Arrive(usize),
     Lose(usize),
-    /// It arrives, and what is sent back is lost.
+    /// Delivers the message and drops the reply.
     LoseReply(usize),
     RunOut(usize),
     Crash(u8),
 }
 
-/// What came of a search.
+/// Statistics of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Explored {
     pub n_states: usize,
-    /// Whether these are all.
+    /// Whether every reachable state was visited.
     pub is_complete: bool,
 }
 
-/// Calls `visit` with every state that can be reached, those with the shortest ways first.
+/// Calls `visit` with every reachable state in breadth-first order.
 pub fn explore<P: Explorable>(protocol: &P, scope: &Scope, mut visit: impl FnMut(&State<P>)) -> Explored {
     search(protocol, scope, &mut |state| {
         visit(state);
@@ -171,8 +170,7 @@ pub fn explore<P: Explorable>(protocol: &P, scope: &Scope, mut visit: impl FnMut
     })
 }
 
-/// The first state of which `is_it` is true: no other can be reached in fewer steps. None if there is none in the
-/// scope.
+/// Returns a state that satisfies `predicate` and has a shortest path, or `None` if the scope contains none.
 pub fn find<P: Explorable>(protocol: &P, scope: &Scope, mut is_it: impl FnMut(&State<P>) -> bool) -> Option<State<P>> {
     let mut found = None;
     search(protocol, scope, &mut |state| {
@@ -222,22 +220,22 @@ impl<P: Explorable> State<P> {
         state
     }
 
-    /// What clients have asked and were told. Times are counted in requests and answers.
+    /// Returns the client history. Its times are logical: they count invocations and responses.
     pub fn history(&self) -> &[Operation] {
         &self.history.0
     }
 
-    /// Equal for equal histories.
+    /// Returns a hash of the history.
     pub fn history_hash(&self) -> u64 {
         self.history.1
     }
 
-    /// The replicas as they are now.
+    /// Returns the replicas' current states.
     pub fn replicas(&self) -> impl Iterator<Item = &P::Replica> {
         self.replicas.iter().map(|replica| &*replica.0)
     }
 
-    /// What led here, a sentence a step, such as `r0 → r1 Copy x=1`.
+    /// Returns the transitions that led to this state, one line each, such as `r0 → r1 Copy x=1`.
     pub fn path(&self) -> Vec<String> {
         let (mut path, mut way) = (Vec::new(), self.way.as_deref());
         while let Some(Way { before, what }) = way {
@@ -248,7 +246,7 @@ impl<P: Explorable> State<P> {
         path
     }
 
-    /// What the clients were promised and saw until now. Times are counted in requests and answers.
+    /// Checks the history so far against the client-visible guarantees. Times count invocations and responses.
     pub fn judge(&self) -> Vec<Verdict> {
         let past = Past::of(self.history());
         let judges = [stale_read::judge, read_your_writes::judge, monotonic_reads::judge, linearizable::judge];
@@ -275,7 +273,7 @@ impl<P: Explorable> State<P> {
         self.way = Some(Rc::new(Way { before: self.way.take(), what: happened }));
     }
 
-    /// Whether no message is under way.
+    /// Returns whether no message is in flight.
     pub fn is_quiet(&self) -> bool {
         self.letters.is_empty()
     }
@@ -299,7 +297,7 @@ impl<P: Explorable> State<P> {
         choices
     }
 
-    /// Lets it happen. False for a timer that means nothing any more: it may as well run out later.
+    /// Applies a transition. Returns `false` for a timer that has no effect, since it could equally fire later.
     fn take(&mut self, protocol: &P, scope: &Scope, choice: Choice) -> bool {
         match choice {
             Choice::Ask(client) => self.ask(protocol, scope, client),
@@ -355,7 +353,7 @@ impl<P: Explorable> State<P> {
         self.handle(*to, |replica, out| protocol.on_message(replica, *from, message, out));
     }
 
-    /// Takes out what was sent back, among the letters from a place on.
+    /// Removes and returns the replies to `to` among the in-flight messages from index `n_before` on.
     fn take_replies(&mut self, n_before: usize, to: &Hashed<Letter<P::Message>>) -> Vec<Hashed<Letter<P::Message>>> {
         let new = self.letters.split_off(n_before);
         let (replies, others) = new.into_iter().partition(|letter| letter.0.to == to.0.from);
@@ -391,14 +389,14 @@ impl<P: Explorable> State<P> {
         self.handle(replica, |replica, out| protocol.on_request(replica, &request, out));
     }
 
-    /// The number of requests and answers so far.
+    /// Returns the logical time: the number of invocations and responses so far.
     fn now(&self) -> Tick {
         let n_answers = self.history().iter().filter(|operation| operation.returned.is_some()).count();
         Tick((self.history().len() + n_answers) as u64)
     }
 
     fn handle(&mut self, id: u8, call: impl FnOnce(&mut P::Replica, &mut Outbox<P>)) {
-        // No luck, and a clock that only goes on with the requests: states that differ in nothing else are one.
+        // A fixed RNG and a logical clock, so that otherwise equal states are deduplicated.
         let (mut luck, mut effects) = (stream(0, "explore", ""), Vec::new());
         let (clock, n_replicas) = (self.now(), self.replicas.len() as u8);
         let mut out = Outbox { me: id, n_replicas, clock, luck: &mut luck, effects: &mut effects };
@@ -426,7 +424,7 @@ impl<P: Explorable> State<P> {
         self.note(Happened::Answered(op));
     }
 
-    /// Equal for equal states, whatever the order in which their messages were sent.
+    /// Hashes the state, ignoring the order in which messages were sent.
     fn hash(&self) -> u64 {
         let mut hash = Fnv1a::default();
         self.replicas.iter().for_each(|replica| hash.word(replica.1));
@@ -456,7 +454,7 @@ impl<T: Debug> Hashed<T> {
     }
 }
 
-/// The hash of what something looks like when printed.
+/// Hashes a value's `Debug` output.
 fn printed(part: &impl Debug) -> u64 {
     struct Reader(Fnv1a);
 

@@ -1,8 +1,8 @@
-//! What clients saw: each operation with its invocation, its answer and what the answer said.
+//! Client histories: each operation with its invocation, response and result.
 //!
-//! The checks judge this, and a client knows no more than this, except for two things that only a simulator can tell
-//! and that make an explanation possible: which write a value that was read comes from ([`Seen::write`]), and which
-//! writes the client of a write had seen ([`Operation::after`]).
+//! Histories are the input of the consistency checks. They contain only what clients observe, plus two facts that only
+//! a simulator knows and that let the checks explain a violation: which write produced each value read
+//! ([`ReadValue::write`]), and which writes a writing client had seen ([`Operation::after`]).
 
 use std::fmt;
 use std::rc::Rc;
@@ -10,97 +10,97 @@ use std::rc::Rc;
 use crate::ids::{OpId, Word};
 use crate::tick::Tick;
 
-/// What a key can hold.
+/// The value of a key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Value {
-    /// A word, such as `x=milk`.
+    /// A short string, such as `x=milk`.
     Word(Word),
-    /// A whole number, such as a balance.
+    /// An integer, such as a balance.
     Number(i64),
-    /// A set of words in alphabetical order, such as a shopping cart.
+    /// A sorted set of strings, such as a shopping cart.
     Set(Rc<[Word]>),
 }
 
-/// What a client asks for.
+/// An operation on a key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Command {
-    /// The value.
+    /// Reads the value.
     Read,
-    /// To put this value in the place of the old one.
+    /// Overwrites the value.
     Write(Value),
-    /// To add a word to a set; what is no set counts as empty.
+    /// Adds an element to a set. A value that is not a set counts as empty.
     Add(Word),
-    /// To take an amount from a number, unless it would fall below zero; what is no number counts as 0.
+    /// Subtracts an amount unless the result would be negative. A value that is not a number counts as 0.
     Withdraw(u32),
-    /// To add an amount to a number; what is no number counts as 0.
+    /// Adds an amount. A value that is not a number counts as 0.
     Increment(u32),
 }
 
 #[deprecated(note = "now `Command`; `step::Action` is what a step does to the cluster")]
 pub type Action = Command;
 
-/// One of the values that an answer holds.
+/// A value returned by an operation, with the write that produced it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Seen {
     pub value: Value,
-    /// The operation that made it.
+    /// The operation that wrote the value.
     pub write: OpId,
 }
 
-/// What became of an operation.
+/// The result of an operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Outcome {
-    /// The run ended before.
+    /// The run ended before the operation completed.
     Pending,
-    /// It was done. A read (and an addition, withdrawal or increment, which read first) says what it saw: nothing where
-    /// there is no value yet, several values where they are siblings.
+    /// Success. A read (or an add, withdrawal or increment, which read first) returns the values it saw: none if the
+    /// key is unset, several if there are siblings.
     Done(Vec<Seen>),
-    /// The withdrawal was declined, since this is all that is there.
+    /// The withdrawal was declined for insufficient funds. Holds the values it saw.
     Declined(Vec<Seen>),
-    /// It was refused and surely has no effect: too few replicas answered.
+    /// Too few replicas replied, and the operation definitely has no effect.
     Refused { n_answers: u8, n_needed: u8 },
-    /// It failed, and may have an effect or get one later: too few replicas answered.
+    /// Too few replicas replied. The outcome is indeterminate: the operation may have taken effect, or may do so later.
     Failed { n_answers: u8, n_needed: u8 },
-    /// The client gave up waiting; the operation may have an effect or get one later.
+    /// The client timed out. The outcome is indeterminate: the operation may have taken effect, or may do so later.
     TimedOut,
 }
 
-/// An operation, from the client's invocation to its answer.
+/// A client operation, from invocation to response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Operation {
-    /// Its place in the history, which is ordered by invocation.
+    /// Index in the history, which is ordered by invocation.
     pub id: OpId,
     pub client: u8,
-    /// The replica that the client asked, which coordinates.
+    /// The coordinator: the replica to which the client sent the request.
     pub replica: u8,
     pub key: Word,
-    /// The command. Fields cannot have a second name, so this one keeps the old word for it.
+    /// The command. (The field's name is part of the released API.)
     pub action: Command,
     pub invoked: Tick,
-    /// When the replica got the request, if it did.
+    /// Time at which the coordinator received the request, if it did.
     pub received: Option<Tick>,
-    /// When the client got its answer, or gave up.
+    /// Time at which the client received the response or timed out.
     pub returned: Option<Tick>,
     pub outcome: Outcome,
-    /// For what writes: the writes to the same key that its client had read or made before.
+    /// Causal dependencies of a write: the writes to the same key that its client had read or made before.
     pub after: Vec<OpId>,
 }
 
-/// All operations of a run, by invocation.
+/// All operations of a run, ordered by invocation.
 pub type History = Vec<Operation>;
 
 impl Command {
-    /// Whether it can change the value.
+    /// Returns whether the command can change the value.
     pub fn is_write(&self) -> bool {
         !matches!(self, Command::Read)
     }
 
-    /// It as text, with its key: `write x=7`.
+    /// Formats the command with its key: `write x=7`.
     pub fn about(&self, key: Word) -> String {
         match self {
             Command::Read => format!("read {key}"),
@@ -111,7 +111,7 @@ impl Command {
         }
     }
 
-    /// The value after it, or none where it is declined or changes nothing.
+    /// Returns the new value, or `None` for a read or a declined withdrawal.
     pub fn apply(&self, before: Option<&Value>) -> Option<Value> {
         match self {
             Command::Read => None,
@@ -130,12 +130,12 @@ impl Command {
 }
 
 impl Value {
-    /// The number; what is none counts as 0.
+    /// Returns the value as a number, or 0 if it is missing or not a number.
     pub fn number(value: Option<&Value>) -> i64 {
         if let Some(Value::Number(number)) = value { *number } else { 0 }
     }
 
-    /// The set of all words of two sets, in order.
+    /// Returns the sorted union of two sets.
     pub fn union(left: &[Word], right: &[Word]) -> Value {
         let mut all = left.to_vec();
         for word in right {
@@ -148,22 +148,22 @@ impl Value {
 }
 
 impl Outcome {
-    /// Whether the client was told that it was done.
+    /// Returns whether the operation was acknowledged as successful.
     pub fn is_done(&self) -> bool {
         matches!(self, Outcome::Done(_))
     }
 
-    /// Whether the client got an answer that does its work: done, or declined for a reason of its own.
+    /// Returns whether the system served the request: it succeeded, or was declined by the application's own rule.
     pub fn is_answer(&self) -> bool {
         matches!(self, Outcome::Done(_) | Outcome::Declined(_))
     }
 
-    /// Whether it may have had an effect: all but refused, declined.
+    /// Returns whether the operation may have taken effect, which is true unless it was refused or declined.
     pub fn may_have_effect(&self) -> bool {
         !matches!(self, Outcome::Refused { .. } | Outcome::Declined(_))
     }
 
-    /// What the answer said, if it said anything.
+    /// Returns the values in the response, if any.
     pub fn seen(&self) -> &[Seen] {
         match self {
             Outcome::Done(seen) | Outcome::Declined(seen) => seen,
@@ -172,7 +172,7 @@ impl Outcome {
     }
 }
 
-/// As in a step: `7`, `milk`, `{bread, milk}`.
+/// Formats the value in the scenario notation: `7`, `milk`, `{bread, milk}`.
 impl fmt::Display for Value {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -189,17 +189,17 @@ impl fmt::Display for Value {
     }
 }
 
-/// What the client asked, such as `c0 write x=7` or `c1 read x`.
+/// Formats the request, such as `c0 write x=7` or `c1 read x`.
 impl fmt::Display for Operation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "c{} {}", self.client, self.action.about(self.key))
     }
 }
 
-/// What the client was told, such as `done`, `x=7`, or `failed: 1 of 2 answers`; values stand without their key.
+/// Formats the response, such as `7` or `failed: 1 of 2 answers`. Values are shown without their key.
 impl fmt::Display for Outcome {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // Merged siblings are one value by several writes.
+        // Merged siblings share one value, which is printed once.
         let list = |f: &mut fmt::Formatter<'_>, seen: &[Seen]| {
             for (i, own) in seen.iter().enumerate() {
                 if !seen[..i].iter().any(|earlier| earlier.value == own.value) {

@@ -1,19 +1,19 @@
-//! Small names for what takes part: replicas `r0`, clients `c0`, messages `m0`, operations `o0`, and words for keys and
-//! values.
+//! Compact identifiers: replicas (`r0`), clients (`c0`), messages (`m0`), operations (`o0`), and inline strings for
+//! keys and values.
 //!
-//! All are a few bytes and cheap to copy, since a trace holds hundreds of thousands of them.
+//! All are a few bytes and `Copy`, because a trace holds hundreds of thousands of them.
 
 use std::fmt;
 use std::str::FromStr;
 
-/// The most replicas of a run.
+/// Maximum number of replicas in a run.
 pub const REPLICAS_MAX: u8 = 25;
-/// The most clients of a run.
+/// Maximum number of clients in a run.
 pub const CLIENTS_MAX: u8 = 9;
-/// The most bytes of a [`Word`].
+/// Maximum length of a [`ShortStr`] in bytes.
 pub const WORD_MAX: usize = 8;
 
-/// Who sends and receives messages: a replica, which holds a copy, or a client, which issues operations.
+/// A sender or receiver of messages: a replica or a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Endpoint {
@@ -23,42 +23,42 @@ pub enum Endpoint {
     Client(u8),
 }
 
-/// A message of a run, by the order of sending.
+/// A message's index in its run, in sending order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct MessageId(pub u32);
 
-/// An operation of a run, by the order of invocation.
+/// An operation's index in its run, in invocation order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct OpId(pub u32);
 
-/// A key, or a value: 1 to [`WORD_MAX`] of `a`–`z`, `0`–`9` and `-`, kept in place.
+/// An inline string for keys and values: 1 to [`SHORT_STR_MAX`] characters from `a`–`z`, `0`–`9` and `-`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Word([u8; WORD_MAX]);
 
-/// Why a text names nobody, or is no word.
+/// Error returned when parsing an identifier. Each variant holds the input.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum IdError {
-    /// Neither a replica nor a client; holds the text.
+    /// Not a replica or a client.
     Endpoint(String),
-    /// Not the name of a message; holds the text.
+    /// Not a message id.
     Message(String),
-    /// Not a word; holds the text.
+    /// Not a valid [`ShortStr`].
     Word(String),
 }
 
 impl Endpoint {
-    /// How many different endpoints there can be.
+    /// Number of possible endpoints.
     pub const COUNT: usize = (REPLICAS_MAX + CLIENTS_MAX) as usize;
 
-    /// The replica's number, if it is one.
+    /// Returns the replica number, or `None` for a client.
     pub fn replica(self) -> Option<u8> {
         if let Endpoint::Replica(replica) = self { Some(replica) } else { None }
     }
 
-    /// A number of its own, below [`Endpoint::COUNT`].
+    /// Returns a unique index below [`Endpoint::COUNT`].
     pub fn index(self) -> usize {
         match self {
             Endpoint::Replica(replica) => usize::from(replica),
@@ -108,18 +108,17 @@ impl FromStr for Word {
 }
 
 impl Word {
-    /// The word of one small letter.
+    /// Creates a string of one lower-case ASCII letter.
     pub(crate) fn letter(letter: u8) -> Word {
         Word(u64::from(letter).to_le_bytes())
     }
 
-    /// Its text.
     pub fn as_str(&self) -> &str {
         let end = self.0.iter().position(|byte| *byte == 0).unwrap_or(WORD_MAX);
         std::str::from_utf8(&self.0[..end]).unwrap_or_default()
     }
 
-    /// Its bytes as one number, for fingerprints.
+    /// Returns the bytes as one integer, for hashing.
     pub fn bits(self) -> u64 {
         u64::from_le_bytes(self.0)
     }

@@ -1,22 +1,23 @@
-//! Work that is done a little at a time, so that a page stays responsive, can say how far it is, and can stop.
+//! Incremental jobs: long computations that run in slices, so that a page stays responsive, can show progress and can
+//! cancel.
 //!
-//! A job knows no clock: whoever drives it decides how many units to do before looking at one. A unit is about as much
-//! work as placing one key; what a job finds never depends on how it was cut into pieces.
+//! A job has no clock. The caller decides how many units of work to do before checking the time. One unit costs about
+//! as much as placing one key. The result never depends on how the work was sliced.
 
-/// A piece of work that can be interrupted anywhere.
+/// A computation that can be paused after any unit of work.
 pub trait Job {
-    /// What it finds in the end.
+    /// The job's result.
     type Output;
 
-    /// Does about so many units of work, at least one; gives what was found once all is done. Not to be called again
-    /// after that.
+    /// Does about `units` units of work, and at least one. Returns the result when the job is finished, after which it
+    /// must not be called again.
     fn advance(&mut self, units: u32) -> Option<Self::Output>;
 
-    /// How much is done, in thousandths.
+    /// Returns the progress in thousandths.
     fn done_permille(&self) -> u16;
 }
 
-/// Does all of a job at once.
+/// Runs a job to completion.
 pub fn run<J: Job>(mut job: J) -> J::Output {
     loop {
         if let Some(found) = job.advance(u32::MAX) {

@@ -1,10 +1,13 @@
-//! Who led when: the times between a replica's taking the lead and losing it, read off a trace.
+//! Leadership intervals: which replica was leader when, derived from a trace.
 //!
-//! A reign ends when the replica says so, when it crashes, or when it takes the lead again in another term. Two reigns
-//! at the same time are a *split brain*: each leader takes writes that the other does not know.
+//! Replicas report their own role: [`Outbox::lead`](crate::protocol::Outbox::lead) and
+//! [`Outbox::follow`](crate::protocol::Outbox::follow) record it in the trace, and the checks and visualisations read
+//! the intervals from here. An interval ends when the replica steps down, crashes or becomes leader again in another
+//! term. Overlapping intervals are a *split brain*: each leader accepts writes that the other does not know about.
 //!
-//! A leader that is cut off goes on leading and may confirm nothing. So there are two ways to count the time without a
-//! leader: [`without_leader`] asks whether anybody leads, [`without_able_leader`] whether a leader can do its work.
+//! A partitioned leader still considers itself leader but may be unable to commit. So there are two measures of
+//! leaderless time: [`without_leader`] counts the time with no leader at all, and [`without_able_leader`] the time with
+//! no leader that can reach a quorum.
 
 use crate::ids::Endpoint;
 use crate::network::each;
@@ -12,30 +15,30 @@ use crate::scenario::{Action, Links};
 use crate::tick::Tick;
 use crate::trace::{EventKind, Recording};
 
-/// A time during which a replica led.
+/// A period during which one replica was leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reign {
     pub replica: u8,
-    /// The number of the election, as the protocol counts them.
+    /// The protocol's term (or epoch) number.
     pub term: u16,
     pub from: Tick,
-    /// None if it leads to the end of the run.
+    /// `None` if the replica is still leader at the end of the run.
     pub to: Option<Tick>,
 }
 
 impl Reign {
-    /// Whether it leads at a time.
+    /// Returns whether the interval contains `at`.
     pub fn is_at(&self, at: Tick) -> bool {
         self.from <= at && self.to.is_none_or(|to| at < to)
     }
 
-    /// Whether both lead for a while at the same time.
+    /// Returns whether the two intervals overlap.
     pub fn overlaps(&self, other: &Reign) -> bool {
         self.to.is_none_or(|to| other.from < to) && other.to.is_none_or(|to| self.from < to)
     }
 }
 
-/// All reigns of a run, by their beginning.
+/// Returns all leadership intervals of a run, ordered by start time.
 pub fn reigns(recording: &dyn Recording) -> Vec<Reign> {
     let mut reigns: Vec<Reign> = Vec::new();
     for event in recording.events() {
@@ -56,7 +59,7 @@ pub fn reigns(recording: &dyn Recording) -> Vec<Reign> {
     reigns
 }
 
-/// How long nobody led, up to the end of the run.
+/// Returns the total time with no leader, up to the end of the run.
 pub fn without_leader(recording: &dyn Recording) -> Tick {
     let (mut led_until, mut without) = (Tick::ZERO, Tick::ZERO);
     for reign in reigns(recording) {
@@ -66,10 +69,10 @@ pub fn without_leader(recording: &dyn Recording) -> Tick {
     without + Tick(recording.end().0.saturating_sub(led_until.0))
 }
 
-/// How long no leader reached enough replicas to confirm a write, up to a time: `n_needed` of them, itself included.
-/// What is at the end of the run lasts until then.
+/// Returns the total time up to `until` in which no leader could reach `n_needed` replicas, including itself. The state
+/// at the end of the run is assumed to last until `until`.
 ///
-/// Crashes and cuts count, but not messages that are late or lost by chance.
+/// Crashes and partitions count; delayed and randomly lost messages do not.
 pub fn without_able_leader(recording: &dyn Recording, n_needed: u8, until: Tick) -> Tick {
     let mut cluster = Reach::sound(recording.n_replicas().into());
     let (mut since, mut without) = (Tick::ZERO, Tick::ZERO);
@@ -92,11 +95,11 @@ pub fn without_able_leader(recording: &dyn Recording, n_needed: u8, until: Tick)
     if cluster.has_able_leader(n_needed) { without } else { without + Tick(until.0 - since.0) }
 }
 
-/// Which replicas reach each other, and which of them lead.
+/// The replicas' connectivity and roles.
 struct Reach {
     is_up: Vec<bool>,
     leads: Vec<bool>,
-    /// For each replica a bit for each one that hears nothing from it.
+    /// For each sender, a bitmask of the receivers that it cannot reach.
     cut: Vec<u32>,
 }
 
@@ -105,7 +108,7 @@ impl Reach {
         Reach { is_up: vec![true; n], leads: vec![false; n], cut: vec![0; n] }
     }
 
-    /// Does what a step does to the cluster. A replica that is not there changes nothing.
+    /// Applies a step's action. Unknown replicas are ignored.
     fn take(&mut self, deed: &Action) {
         match deed {
             Action::Crash(replica) | Action::Restart(replica) => {

@@ -1,7 +1,8 @@
-//! Nothing here knows a browser, a clock, entropy or an unordered map, so the same inputs give the same results bit for
-//! bit, natively and in WebAssembly. Floats live in [`maths`] only; everywhere else a number is an exact [`decimal`] or
-//! an integer of microseconds ([`tick`]).
+//! Deterministic simulators, protocols, consistency checks and reliability maths for distributed systems.
 //!
+//! The crate uses no browser API, wall clock, entropy or unordered map, so the same inputs give bit-identical results
+//! natively and in WebAssembly. Floating point is confined to [`maths`]; every other number is an exact [`decimal`] or
+//! an integer number of microseconds ([`tick`]).
 #![doc = include_str!("../README.md")]
 
 pub mod alerting;

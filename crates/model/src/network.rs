@@ -1,12 +1,14 @@
-//! The links between endpoints: how long a message takes, which are lost, cut or held back.
+//! The simulated network: latency, loss, duplication, partitions and held messages.
 //!
-//! Each directed link has streams of its own for latency, loss and duplication, named by its ends, so that one more
-//! message on a link changes no other link's luck and two settings can be compared on the same luck.
+//! Each directed link has its own RNG streams for latency, loss and duplication, keyed by its endpoints. An extra
+//! message on one link therefore changes no other link's draws, and two settings can be compared with common random
+//! numbers.
 //!
-//! A cut link loses what is sent and what arrives; a held one keeps what arrives at its destination's door. Messages
-//! between a client and a replica take a constant time and are never lost by chance.
+//! A partitioned link drops messages both when they are sent and when they arrive. A held link buffers them at the
+//! destination. Messages between a client and a replica have constant latency and are never lost at random. [`Sites`]
+//! add a delay between data centres.
 //!
-//! Left out: bandwidth, queues, and networks that corrupt what they carry.
+//! Bandwidth, queueing and corruption are not modelled.
 
 use rand_xoshiro::rand_core::Rng;
 
@@ -16,44 +18,43 @@ use crate::prng::{Stream, named};
 use crate::scenario::Links;
 use crate::tick::Tick;
 
-/// What a network is like.
+/// Network parameters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct NetworkSetup {
-    /// From replica to replica, one way.
+    /// One-way latency between replicas.
     pub latency: Latency,
-    /// Between client and replica, one way.
+    /// One-way latency between a client and a replica.
     pub client_delay: Tick,
-    /// The chance that a message between replicas is lost, in millionths.
+    /// Probability that a message between replicas is lost, in parts per million.
     pub loss_ppm: u32,
-    /// The chance that a message between replicas arrives twice, in millionths.
+    /// Probability that a message between replicas is duplicated, in parts per million.
     pub duplication_ppm: u32,
-    /// Where replicas and clients stand, if not all in one place.
+    /// Data centres, if there is more than one location.
     pub sites: Option<Sites>,
-    /// Whether the messages of a link arrive in the order they were sent, unless a step holds or copies one of them.
+    /// Whether each link delivers in sending order, unless a step holds or duplicates a message.
     pub is_fifo: bool,
 }
 
-/// Data centres, with the same number of replicas each: `r0` and those after it stand at the first, and so on. Clients
-/// stand at one after the other in turn.
+/// Data centres of equal size. Replicas fill them in order from `r0`; clients are assigned round-robin.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Sites {
-    /// At least 1.
+    /// Number of sites, at least 1.
     pub n: u8,
-    /// Replicas of a site, at least 1.
+    /// Replicas per site, at least 1.
     pub size: u8,
-    /// How much longer a message takes between two sites, one way.
+    /// Extra one-way latency between two sites.
     pub between: Tick,
 }
 
 impl Sites {
-    /// The site of a replica.
+    /// Returns the site of a replica.
     pub fn of_replica(self, replica: u8) -> u8 {
         (replica / self.size).min(self.n - 1)
     }
 
-    /// The site of a client.
+    /// Returns the site of a client.
     pub fn of_client(self, client: u8) -> u8 {
         client % self.n
     }
@@ -67,7 +68,7 @@ impl Sites {
 }
 
 impl NetworkSetup {
-    /// How much longer a message takes because its ends are far apart.
+    /// Returns the extra latency between endpoints at different sites.
     #[inline(always)]
     fn apart(&self, from: Endpoint, to: Endpoint) -> Tick {
         match self.sites {
@@ -78,7 +79,7 @@ impl NetworkSetup {
 }
 
 impl Default for NetworkSetup {
-    /// A millisecond everywhere, nothing lost.
+    /// Returns a lossless network with a latency of 1 ms everywhere.
     fn default() -> NetworkSetup {
         NetworkSetup {
             latency: Latency::Constant(Tick::MILLISECOND),
@@ -91,38 +92,37 @@ impl Default for NetworkSetup {
     }
 }
 
-/// What the network does with a message that is sent.
+/// The sampled latency, loss and duplication of one message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Ride {
-    /// How long it takes.
     pub delay: Tick,
     pub is_lost: bool,
-    /// After how long a copy arrives, if the link makes one.
+    /// Latency of the duplicate, if there is one.
     pub copy: Option<Tick>,
 }
 
-/// A link's luck and the latest arrival on it.
+/// A directed link's RNG streams and its latest arrival time.
 #[derive(Debug)]
 struct Link {
     latency: Stream,
-    /// Only where the chance is above 0. These streams serve nothing else.
+    /// `None` if the probability is 0. These streams are used for nothing else.
     loss: Option<Stream>,
     duplication: Option<Stream>,
     latest: Tick,
 }
 
-/// All links.
+/// State of all network links.
 #[derive(Debug)]
 pub(crate) struct Network {
     setup: NetworkSetup,
     seed: u64,
     n_replicas: usize,
-    /// By sender and receiver, for replicas; made at the first message.
+    /// Links between replicas, indexed by sender and receiver, and created on first use.
     links: Box<[Option<Box<Link>>]>,
-    /// A bit for each receiver, by sender.
+    /// For each sender, a bitmask of receivers.
     cut: [u64; Endpoint::COUNT],
     held: [u64; Endpoint::COUNT],
-    /// What is added to messages to a replica.
+    /// Extra latency of messages to each replica.
     slow: [Tick; Endpoint::COUNT],
 }
 
@@ -140,7 +140,7 @@ impl Network {
         }
     }
 
-    /// What happens to a message that is sent now.
+    /// Samples the latency, loss and duplication of a message sent at `now`.
     pub fn ride(&mut self, now: Tick, from: Endpoint, to: Endpoint, leg: Leg) -> Ride {
         let slow = self.slow[to.index()] + self.setup.apart(from, to);
         let (Endpoint::Replica(sender), Endpoint::Replica(receiver)) = (from, to) else {
@@ -208,15 +208,15 @@ impl Network {
     }
 }
 
-/// The stream of a chance of so many millionths, if the chance comes true.
+/// Draws a Bernoulli trial with probability `ppm` / 10^6, and returns the stream on success.
 #[inline(always)]
 fn strikes(ppm: u32, stream: &mut Option<Stream>) -> Option<&mut Stream> {
     let stream = stream.as_mut()?;
     (stream.next_u64() % 1_000_000 < u64::from(ppm)).then_some(stream)
 }
 
-/// The stream of a replica, named `r0`, or of its link to another one, named `r0>r1`. The name is not formatted, since
-/// a search needs a dozen streams for each of its short runs.
+/// Returns the RNG stream of a replica (id `r0`) or of a directed link (id `r0>r1`). The id is hashed without
+/// formatting it, because a search creates a dozen streams for each of its short runs.
 pub(crate) fn luck(seed: u64, purpose: &str, replica: u8, to: Option<u8>) -> Stream {
     let mut hash = named(seed, purpose);
     let mut take = |before: &[u8], number: u8| {
@@ -231,7 +231,7 @@ pub(crate) fn luck(seed: u64, purpose: &str, replica: u8, to: Option<u8>) -> Str
     hash.stream()
 }
 
-/// Every directed link of a group of links.
+/// Calls `on_link` for every directed link in `links`.
 pub fn each(links: &Links, on_link: &mut dyn FnMut(Endpoint, Endpoint)) {
     let mut all = |from: &[Endpoint], to: &[Endpoint]| {
         for sender in from {

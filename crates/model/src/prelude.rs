@@ -1,4 +1,4 @@
-//! What a program needs that runs a cluster of its own: `use faultline_model::prelude::*;`
+//! Common imports for simulating a cluster: `use faultline_model::prelude::*;`
 
 pub use std::convert::Infallible as Nothing;
 

@@ -1,28 +1,28 @@
-//! Named streams of random numbers: one per (seed, purpose, id), so that one more component changes no other's luck.
+//! Deterministic PRNG streams, one per (seed, purpose, id), so that adding a component changes no other's draws.
 //!
-//! The scheme, which is a promise (a link must replay for ever):
+//! The derivation is a compatibility guarantee, because shared URLs must always replay:
 //!
 //! 1. FNV-1a (64 bit, offset basis `cbf29ce484222325`, prime `100000001b3`) over the seed's 8 bytes, least significant
 //!    first, then the purpose's UTF-8 bytes, a zero byte, and the id's UTF-8 bytes.
 //! 2. That hash seeds xoshiro256++ (Blackman and Vigna 2019) through SplitMix64, as its authors recommend.
 //!
-//! A stream yields whole 64-bit words. [`uniform_53`] turns one into a number of 53 bits, never zero, so that its
-//! logarithm is finite; dividing by 2^53 happens in `maths`, the only home of floats.
+//! A stream yields 64-bit words. [`uniform_53`] reduces one to 53 bits and never returns zero, so that its logarithm is
+//! finite. The division by 2^53 happens in `maths`, the only module that uses floating point.
 
 use rand_xoshiro::Xoshiro256PlusPlus;
 use rand_xoshiro::rand_core::{Rng, SeedableRng};
 
-/// A stream of random words.
+/// The simulator's pseudorandom number generator.
 pub type Stream = Xoshiro256PlusPlus;
 
-/// The stream for one id and purpose under a seed; equal arguments give equal streams everywhere.
+/// Returns the RNG stream for a seed, purpose and id. Equal arguments give the same stream on every platform.
 pub fn stream(seed: u64, purpose: &str, id: &str) -> Stream {
     let mut hash = named(seed, purpose);
     hash.bytes(id.as_bytes());
     hash.stream()
 }
 
-/// The hash of a stream's name up to its id.
+/// Hashes the seed and purpose of a stream; the caller appends the id.
 pub(crate) fn named(seed: u64, purpose: &str) -> Fnv1a {
     let mut hash = Fnv1a::default();
     hash.bytes(&seed.to_le_bytes());
@@ -31,12 +31,12 @@ pub(crate) fn named(seed: u64, purpose: &str) -> Fnv1a {
     hash
 }
 
-/// A uniform draw from 1 to 2^53: divided by 2^53, it lies in (0, 1].
+/// Draws a uniform integer from 1 to 2^53. Divided by 2^53, it lies in (0, 1].
 pub fn uniform_53(stream: &mut Stream) -> u64 {
     (stream.next_u64() >> 11) + 1
 }
 
-/// The first 35 bits of a hash in seven characters of Crockford's base 32, in lower case: a fingerprint for people.
+/// Encodes the top 35 bits of a hash as seven lower-case characters of Crockford's base 32, as a readable fingerprint.
 pub fn short_name(hash: u64) -> String {
     const DIGITS: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
     (0..7).map(|i| char::from(DIGITS[(hash >> (59 - 5 * i) & 31) as usize])).collect()
@@ -47,29 +47,31 @@ pub fn short_name(hash: u64) -> String {
 pub struct Fnv1a(u64);
 
 impl Fnv1a {
-    /// Takes in bytes.
+    /// Hashes bytes.
     pub fn bytes(&mut self, bytes: &[u8]) {
         for &byte in bytes {
             self.0 = (self.0 ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3);
         }
     }
 
-    /// Takes in a number in one step, as if it were a byte: eight times as fast, for long traces.
+    /// Hashes a 64-bit word in one round, as if it were a byte. This is eight times as fast, which matters for long
+    /// traces.
     pub fn word(&mut self, word: u64) {
         self.0 = (self.0 ^ word).wrapping_mul(0x0000_0100_0000_01b3);
     }
 
-    /// The hash of all that was taken in.
+    /// Returns the raw hash.
     pub fn value(self) -> u64 {
         self.0
     }
 
-    /// The stream that it seeds.
+    /// Returns an RNG seeded with the hash.
     pub(crate) fn stream(self) -> Stream {
         Stream::seed_from_u64(self.0)
     }
 
-    /// The hash with every bit depending on all (SplitMix64's last step), so that its first 35 stand for it.
+    /// Returns the hash after SplitMix64's finaliser. Every output bit then depends on every input bit, so the top 35
+    /// bits can represent the whole.
     pub fn mixed(self) -> u64 {
         let hash = (self.0 ^ self.0 >> 30).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         let hash = (hash ^ hash >> 27).wrapping_mul(0x94d0_49bb_1331_11eb);

@@ -1,8 +1,8 @@
-//! What a replication protocol is: a state machine a replica, with handlers that say what should happen.
+//! The [`Protocol`] trait: a replication protocol as a deterministic state machine per replica, without I/O.
 //!
-//! A handler gets its replica and an [`Outbox`]; it sends, sets timers, answers clients and notes what it decided, and
-//! the [`World`](crate::world::World) makes it happen. Handlers see no clock but the replica's own, which may be off,
-//! and no luck but the replica's own stream.
+//! A handler receives its replica's state and an [`Outbox`], through which it requests effects: send a message, respond
+//! to a client, set a timer or log a decision. The [`World`](crate::world::World) executes them. A handler's only clock
+//! is the replica's own, which may be skewed, and its only randomness is the replica's own RNG stream.
 
 use std::fmt::Display;
 
@@ -17,73 +17,73 @@ use crate::version::VersionVector;
 
 /// A replication protocol with its configuration.
 pub trait Protocol: Sized {
-    /// What replicas send each other. Its text is short: it labels arrows.
+    /// A message between replicas. Its `Display` text labels arrows, so keep it short.
     type Message: Display;
-    /// What a replica decided, for the log: a sentence without its subject, such as `write x reached W=2`.
-    /// [`Nothing`](crate::prelude::Nothing) for a protocol that says none.
+    /// A log entry for a replica's decision, displayed as a sentence without a subject, such as `write x reached W=2`.
+    /// Use [`Nothing`](crate::prelude::Nothing) if there are none.
     type Note: Display;
-    /// What a timer means; `()` for a protocol that sets none.
+    /// A timer's payload; `()` if the protocol sets no timers.
     type Timer;
-    /// The state of a replica, volatile and durable. A search through [long stories](crate::counterexample::Long) puts
-    /// it back by `clone_from` after each step, and is quicker if that keeps the room of its lists.
+    /// A replica's volatile and durable state. The [deep search](crate::counterexample::DeepSearch) restores it with
+    /// `clone_from` after each step, and is faster if that reuses allocations.
     type Replica: Clone;
 
-    /// A replica at the start of the run.
+    /// Returns a replica's initial state.
     fn replica(&self, id: u8) -> Self::Replica;
 
-    /// Starts what runs in the background, at the start of the run and after a restart. Nothing, unless it is said.
+    /// Starts background tasks, at the start of the run and after a restart. Does nothing by default.
     fn on_start(&self, _: &mut Self::Replica, _: &mut Outbox<Self>) {}
 
-    /// A client asks this replica, which coordinates.
+    /// Handles a client request, with this replica as the coordinator.
     fn on_request(&self, replica: &mut Self::Replica, request: &Request, out: &mut Outbox<Self>);
 
-    /// A message from another replica arrives.
+    /// Handles a message from another replica.
     fn on_message(&self, replica: &mut Self::Replica, from: u8, message: &Self::Message, out: &mut Outbox<Self>);
 
-    /// A timer of this replica runs out; a crash drops all of them. Nothing happens, unless it is said.
+    /// Handles an expired timer. A crash cancels all of a replica's timers. Does nothing by default.
     fn on_timer(&self, _: &mut Self::Replica, _: Self::Timer, _: &mut Outbox<Self>) {}
 
-    /// A step has the replica's election timer run out now. Nothing happens in protocols without elections, and in
-    /// those that hold them by other means.
+    /// Election timeout: handles a `stand` step, which fires the replica's election timer immediately. Does nothing in
+    /// protocols that have no election timer.
     fn on_stand(&self, _: &mut Self::Replica, _: &mut Outbox<Self>) {}
 
-    /// The replica forgets what is volatile. There is no default: whoever forgot it would have servers that remember
-    /// all.
+    /// Discards the replica's volatile state. There is deliberately no default: omitting it would silently make all
+    /// state durable.
     fn on_crash(&self, replica: &mut Self::Replica);
 
-    /// Which of the four delays of a read and a write the message takes. They differ in networks that were measured
-    /// only; without another word it is that of a write.
+    /// Returns which of the four WARS delays (write, acknowledgement, read, response) applies to the message. They
+    /// differ only in measured latency profiles. The default is the write delay.
     fn leg(_: &Self::Message) -> Leg {
         Leg::Write
     }
 
-    /// Whether the message is sent all the time and says nothing new, such as a ping. A view of the run may leave such
-    /// messages out.
+    /// Returns whether the message is periodic and carries no news, such as a heartbeat. Views may hide such messages.
     fn is_routine(_: &Self::Message) -> bool {
         false
     }
 
-    /// What the replica holds, for the checks and the state table: a line a key and value, by key.
+    /// Stored values: returns the replica's keys and values, sorted by key, for the checks and the state table.
     fn holdings(&self, replica: &Self::Replica) -> Vec<Holding>;
 
-    /// What each write was put on top of that this replica has coordinated, for the
-    /// [check of lost writes](crate::checks::acked_write_lost). It outlives crashes. A protocol that says nothing is
-    /// judged by what clients saw alone.
+    /// Write provenance: returns what each write coordinated by this replica was based on, for the [lost-write
+    /// check](crate::checks::acked_write_lost). This record survives crashes. By default it is empty, and the check
+    /// uses only what clients observed.
     fn origins(&self, _: &Self::Replica) -> Vec<Origin> {
         Vec::new()
     }
 
-    /// A hash of the replica, by which a search through [long stories](crate::counterexample::Long) knows a state
-    /// again. It covers all that decides what the replica holds and does, but no times and nothing drawn by chance. A
-    /// request counts by its number. Without it the search prints the replica, which takes half of its time.
+    /// Returns a hash by which the [deep search](crate::counterexample::DeepSearch) recognises visited states. It must
+    /// cover everything that determines the replica's data and behaviour, but no times and no random draws. A request
+    /// is identified by its id. Without a digest the search hashes the `Debug` output, which takes half of its time.
     fn digest(_: &Self::Replica) -> Option<u64> {
         None
     }
 
-    /// What comes back with the replicas that are down, if those that are up can do nothing without them. Such a write
-    /// is out of reach, and not lost: nobody has gone on without it. Nothing if those that are up go on.
+    /// Returns the values stored on crashed replicas if the surviving replicas cannot make progress without them. Such
+    /// writes are unavailable rather than lost, because the system has not continued without them. Returns nothing if
+    /// the survivors can continue.
     ///
-    /// `replicas` are all of them, and whether each is up. A protocol that says nothing goes on with a single one.
+    /// `replicas` lists every replica and whether it is up. By default, one survivor is enough to continue.
     fn awaited(&self, replicas: &[(Self::Replica, bool)]) -> Vec<Holding> {
         match replicas.iter().any(|(_, is_up)| *is_up) {
             true => Vec::new(),
@@ -92,61 +92,61 @@ pub trait Protocol: Sized {
     }
 }
 
-/// What a write was made from.
+/// The provenance of a write.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Origin {
     pub write: OpId,
-    /// The writes that it replaced or built on, as far as its coordinator held them.
+    /// The writes that it replaced or built on, among those that its coordinator stored.
     pub found: Vec<OpId>,
-    /// A bit for each replica that had confirmed it when its client was told that it is done. For protocols that do not
-    /// put writes in order; others say 0.
+    /// Bitmask of the replicas that had acknowledged the write when its client was told it succeeded. Protocols that
+    /// order their writes leave this 0.
     pub confirmed_by: u32,
 }
 
 impl Origin {
-    /// A write on top of these.
+    /// Creates the provenance of a write that is based on `found`.
     pub fn on(write: OpId, found: impl IntoIterator<Item = OpId>) -> Origin {
         Origin { write, found: found.into_iter().collect(), confirmed_by: 0 }
     }
 }
 
-/// What a replica holds under a key.
+/// A value that a replica stores under a key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Holding {
     pub key: Word,
     /// The value as a client would read it.
     pub value: crate::history::Value,
-    /// The operation that made the value.
+    /// The operation that wrote the value.
     pub write: OpId,
-    /// What the protocol knows of the value besides: its version, or for whom it is kept.
+    /// Protocol metadata for display: the value's version, or the replica that a hint is for.
     pub about: String,
-    /// Whether it is kept for another replica and not served: a hint.
+    /// Whether this is a hint, which is stored for another replica (hinted handoff) and not served.
     pub is_hint: bool,
 }
 
-/// What a client asks.
+/// A client request as its coordinator receives it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Request {
     pub op: OpId,
     pub client: u8,
     pub key: Word,
     pub action: Command,
-    /// What the client has read of this key: a write replaces exactly this.
+    /// Causal context: the versions of this key that the client has read. A write supersedes exactly these.
     pub context: VersionVector,
     /// Whether the client itself has written this key before.
     pub has_written: bool,
 }
 
-/// The answer to a client.
+/// A response to a client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
     pub op: OpId,
     pub outcome: Outcome,
-    /// What the client has read of the key after this.
+    /// The client's causal context for the key after this operation.
     pub context: VersionVector,
 }
 
-/// What a handler asks the [`World`](crate::world::World) to do.
+/// An effect that a handler requests from the [`World`](crate::world::World).
 pub enum Effect<P: Protocol> {
     Send(u8, P::Message),
     Answer(u8, Answer),
@@ -154,87 +154,88 @@ pub enum Effect<P: Protocol> {
     /// A timer that does not keep the run alive.
     Background(Tick, P::Timer),
     Note(P::Note),
-    /// From now on this replica leads, in this term.
+    /// The replica becomes leader in this term.
     Lead(u16),
-    /// From now on this replica does not lead.
+    /// The replica steps down.
     Follow,
 }
 
 #[deprecated(note = "now `Effect`")]
 pub type Wish<P> = Effect<P>;
 
-/// Takes each effect as soon as a replica asks for it. Keeping effects for later would copy each of them twice.
+/// A sink that executes each effect immediately. Buffering effects would copy each of them twice.
 pub(crate) trait Effects<P: Protocol> {
     fn carry_out(&mut self, replica: u8, effect: Effect<P>);
 }
 
-/// Keeps them, for code that looks at them after the handler.
+/// Buffers the effects, for code that inspects them after the handler returns.
 impl<P: Protocol> Effects<P> for Vec<Effect<P>> {
     fn carry_out(&mut self, _: u8, effect: Effect<P>) {
         self.push(effect);
     }
 }
 
-/// Where a handler puts the effects that it asks for.
+/// A handler's interface to the simulator: its identity, clock and RNG, and a sink for effects.
 pub struct Outbox<'a, P: Protocol> {
-    /// This replica.
+    /// This replica's id.
     pub me: u8,
     /// The number of replicas.
     pub n_replicas: u8,
-    /// What this replica's clock shows.
+    /// This replica's local clock, which may be skewed.
     pub clock: Tick,
     pub(crate) luck: &'a mut Stream,
     pub(crate) effects: &'a mut dyn Effects<P>,
 }
 
 impl<P: Protocol> Outbox<'_, P> {
-    /// Sends to another replica.
+    /// Sends a message to another replica.
     pub fn send(&mut self, to: u8, message: P::Message) {
         self.effects.carry_out(self.me, Effect::Send(to, message));
     }
 
-    /// Answers a client.
+    /// Sends a response to a client.
     pub fn answer(&mut self, client: u8, answer: Answer) {
         self.effects.carry_out(self.me, Effect::Answer(client, answer));
     }
 
-    /// Sets a timer that runs out after `delay`.
+    /// Sets a timer that fires after `delay`.
     pub fn timer(&mut self, delay: Tick, timer: P::Timer) {
         self.effects.carry_out(self.me, Effect::Timer(delay, timer));
     }
 
-    /// Sets a timer of something that goes on for ever; the run does not wait for it.
+    /// Sets a timer for a periodic background task. It does not keep the run alive.
     pub fn background(&mut self, delay: Tick, timer: P::Timer) {
         self.effects.carry_out(self.me, Effect::Background(delay, timer));
     }
 
-    /// Says what was decided.
+    /// Logs a decision in the trace.
     pub fn note(&mut self, note: P::Note) {
         self.effects.carry_out(self.me, Effect::Note(note));
     }
 
-    /// Says that this replica leads from now on, in a term.
+    /// Records that this replica is now leader in `term`.
     pub fn lead(&mut self, term: u16) {
         self.effects.carry_out(self.me, Effect::Lead(term));
     }
 
-    /// Says that this replica does not lead any more.
+    /// Records that this replica has stepped down.
     pub fn follow(&mut self) {
         self.effects.carry_out(self.me, Effect::Follow);
     }
 
-    /// A time of this distribution, from this replica's own luck.
+    /// Samples a delay from `latency` with this replica's RNG.
     pub fn delay(&mut self, latency: Latency) -> Tick {
         latency.draw(Leg::Write, true, self.luck)
     }
 
-    /// All other replicas.
+    /// Returns the ids of all other replicas.
     pub fn peers(&self) -> impl Iterator<Item = u8> + use<P> {
         let me = self.me;
         (0..self.n_replicas).filter(move |peer| *peer != me)
     }
 
-    /// A number below `bound` from this replica's own luck, 0 for no bound; even enough for choosing a peer or a pause.
+    /// Returns a random number below `bound` from this replica's RNG, or 0 if `bound` is 0. The modulo bias is
+    /// negligible for choosing a peer or a backoff.
     pub fn draw(&mut self, bound: u64) -> u64 {
         self.luck.next_u64().checked_rem(bound).unwrap_or(0)
     }

@@ -1,8 +1,8 @@
-//! Faults by chance: servers that crash or are cut off, again and again, and in the end all is mended.
+//! Random fault injection: replicas repeatedly crash or are isolated, and in the end everything recovers.
 //!
-//! Each server works for 0.1 to 0.5 seconds, and then it is down or cut off for 0.1 to 1.1 seconds. Two of five faults
-//! are crashes. After four seconds everything works again. Equal seeds give equal faults, so whoever finds a run that
-//! breaks a promise has it for good. How many runs break one depends on these faults as much as on the protocol.
+//! Each replica is healthy for 0.1 to 0.5 s, then down or isolated for 0.1 to 1.1 s. Two in five faults are crashes.
+//! After four seconds all faults have ended. A seed determines the faults, so any violation is reproducible. The share
+//! of runs that violate a guarantee depends on this fault model as much as on the protocol.
 
 use rand_xoshiro::rand_core::Rng;
 
@@ -11,16 +11,16 @@ use crate::prng::{Stream, stream};
 use crate::scenario::{Action, Links, Step};
 use crate::tick::Tick;
 
-/// When the last fault is mended.
+/// Time at which the last fault ends.
 pub const END: Tick = Tick(4_000_000);
-/// How long a server works until its next fault, at least and at most.
+/// Minimum and maximum time between a replica's faults.
 const SOUND: (Tick, Tick) = (Tick(100_000), Tick(500_000));
-/// How long it is down or cut off, at least and at most.
+/// Minimum and maximum duration of a fault.
 const FAULTY: (Tick, Tick) = (Tick(100_000), Tick(1_100_000));
-/// Of a hundred faults, so many are crashes.
+/// Percentage of faults that are crashes.
 const CRASHES_PERCENT: u64 = 40;
 
-/// The faults of a seed, as steps for a run with so many servers.
+/// Generates the fault steps for a seed and a cluster of `n_replicas`.
 ///
 /// ```
 /// use faultline_model::prelude::*;
@@ -43,7 +43,7 @@ fn drawn(seed: u64, n_replicas: u8) -> Vec<Fault> {
     (0..n_replicas).flat_map(|replica| of_one(replica, &mut luck)).collect()
 }
 
-/// A time during which a server is down or cut off from all others.
+/// An interval during which a replica is down or isolated from all others.
 struct Fault {
     replica: u8,
     is_crash: bool,
@@ -51,7 +51,7 @@ struct Fault {
     to: Tick,
 }
 
-/// The faults of a server, each mended before the next.
+/// Samples one replica's faults, which do not overlap.
 fn of_one(replica: u8, luck: &mut Stream) -> Vec<Fault> {
     let (mut faults, mut at) = (Vec::new(), Tick::ZERO);
     loop {
@@ -66,11 +66,11 @@ fn of_one(replica: u8, luck: &mut Stream) -> Vec<Fault> {
 }
 
 impl Fault {
-    /// Its beginning and its end. `all` are the faults of all servers: a cable stays cut while the server at its other
-    /// end is still cut off.
+    /// Returns the steps that start and end the fault. `all` holds every replica's faults, because a link stays
+    /// partitioned while the replica at its other end is isolated.
     fn steps(&self, n_replicas: u8, all: &[Fault]) -> Vec<Step> {
         let Fault { replica, from, to, .. } = *self;
-        // A single server cannot be cut off from others.
+        // A single replica cannot be partitioned.
         if self.is_crash || n_replicas < 2 {
             return vec![Step::once(from, Action::Crash(replica)), Step::once(to, Action::Restart(replica))];
         }
@@ -92,7 +92,7 @@ impl Fault {
     }
 }
 
-/// A whole number of milliseconds, so that steps are short.
+/// Samples a duration in whole milliseconds, which keeps the steps' text short.
 fn between((min, max): (Tick, Tick), luck: &mut Stream) -> Tick {
     Tick(min.0 + luck.next_u64() % ((max.0 - min.0) / 1_000 + 1) * 1_000)
 }

@@ -1,4 +1,4 @@
-//! A run as text: what a program writes to a file, and the playground plays.
+//! The run file format: a recorded run as text, which a program writes and the app replays.
 //!
 //! ```
 //! use faultline_model::prelude::*;
@@ -12,8 +12,8 @@
 //! # Ok::<(), SetupError>(())
 //! ```
 //!
-//! The text has a line for each step, event, message, request and note, one each time that a replica holds something
-//! else, and one for each promise. Times are microseconds. Whoever reads it needs no protocol, only this [`Recording`].
+//! The file has one line for each step, event, message, operation, note, change of a replica's stored values, and
+//! verdict. Times are in microseconds. A reader needs no protocol, only this [`Recording`].
 
 use std::fmt::{self, Write};
 use std::str::FromStr;
@@ -27,20 +27,20 @@ use crate::tick::Tick;
 use crate::trace::{Event, EventKind, Fate, Journey, Recording, Trace, fingerprint, sentence};
 use crate::world::{Setup, World, run};
 
-/// What the text begins with, and which version of it this is.
+/// Magic word at the start of the file; the format version follows it.
 const FORMAT: &str = "faultline-run";
 const VERSION: u32 = 1;
-/// For how long the last event can be looked at.
+/// Playback time added after the last event, so that it is visible.
 const AFTER: Tick = Tick(5_000);
-/// How long the text of a message may be.
+/// Maximum length of a message label in characters.
 const LABEL_MAX: usize = 60;
 
-/// A run without the types of its protocol.
+/// A run with its protocol's types erased.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Recorded {
     events: Vec<Event>,
     messages: Vec<Message>,
-    /// Those of the messages once more, since a [`Recording`] gives them all together.
+    /// Parallel to `messages`, because [`Recording`] returns these as one slice.
     journeys: Vec<Journey>,
     notes: Vec<String>,
     operations: Vec<Operation>,
@@ -49,29 +49,29 @@ pub struct Recorded {
     n_clients: u8,
     end: Tick,
     is_cut_short: bool,
-    /// What each replica holds, from when on, by time.
+    /// Changes of stored values in time order: the time, the replica and its new values.
     held: Vec<(Tick, u8, Vec<String>)>,
-    /// The promises, and what became of them.
+    /// One sentence per guarantee checked.
     pub verdicts: Vec<String>,
-    /// The requests that broke one, each with when that could first be seen.
+    /// Violating operations, each with the time at which the violation became observable.
     pub wrong: Vec<(OpId, Tick)>,
 }
 
-/// What a message says.
+/// A message's display properties.
 #[derive(Clone, Debug, PartialEq)]
 struct Message {
     label: String,
     is_routine: bool,
 }
 
-/// Why a text is no run.
+/// Error returned when parsing a run file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BadRecord {
-    /// It begins otherwise.
+    /// The text does not start with the format's header.
     OtherFormat,
-    /// A later version of this library wrote it.
+    /// The file has this format version, which is newer than the library supports.
     TooNew(u32),
-    /// This line, from 1, is none of a run, or speaks of something that is not in it.
+    /// This line (counted from 1) is malformed or refers to something undefined.
     Line(usize),
 }
 
@@ -93,7 +93,7 @@ impl fmt::Display for BadRecord {
 impl std::error::Error for BadRecord {}
 
 impl Recorded {
-    /// Runs a cluster, and keeps what happened, what its replicas hold and which promises it kept.
+    /// Runs a cluster and records its trace, its replicas' stored values over time, and the verdicts.
     pub fn of<C: Cluster>(cluster: &C, setup: &Setup) -> Recorded {
         let run = run(cluster, setup);
         let mut recorded = Recorded::of_trace(&run.trace);
@@ -121,7 +121,7 @@ impl Recorded {
         recorded
     }
 
-    /// What happened in a run, without what its replicas hold.
+    /// Records a trace without stored values or verdicts.
     pub fn of_trace<P: Protocol>(trace: &Trace<P>) -> Recorded {
         let message = |message: MessageId| Message {
             label: one_line(&trace.label(message)).chars().take(LABEL_MAX).collect(),
@@ -137,25 +137,25 @@ impl Recorded {
             steps: trace.steps.clone(),
             n_replicas: trace.n_replicas,
             n_clients: trace.n_clients,
-            // What only waits for the background to settle is not worth watching.
+            // Trim the idle time at the end, in which only background tasks settle.
             end: trace.events.last().map_or(Tick::ZERO, |last| last.at + AFTER).min(trace.end),
             is_cut_short: trace.is_cut_short,
             ..Recorded::default()
         }
     }
 
-    /// So many replicas and clients that have not done anything yet.
+    /// Returns a run with no events.
     pub fn empty(n_replicas: u8, n_clients: u8) -> Recorded {
         Recorded { n_replicas, n_clients, ..Recorded::default() }
     }
 
-    /// What a replica holds at a time, a line a key.
+    /// Returns a replica's stored values at a time, one line per key.
     pub fn held(&self, replica: u8, at: Tick) -> &[String] {
         let until = self.held.partition_point(|(from, ..)| *from <= at);
         self.held[..until].iter().rev().find(|(_, of, _)| *of == replica).map_or(&[], |(.., held)| held)
     }
 
-    /// It as text.
+    /// Serialises the run.
     pub fn to_text(&self) -> String {
         let Recorded { n_replicas, n_clients, end, is_cut_short, .. } = self;
         let mut text = format!("{FORMAT} {VERSION} {n_replicas} {n_clients} {} {is_cut_short}\n", end.0);
@@ -192,10 +192,10 @@ impl Recorded {
         text
     }
 
-    /// From that text.
+    /// Parses a run file.
     ///
     /// # Errors
-    /// [`BadRecord`]: nothing that is read can be shown in part only.
+    /// Returns a [`RunFileError`] for any invalid line, because a partial run cannot be displayed.
     pub fn from_text(text: &str) -> Result<Recorded, BadRecord> {
         let first = text.lines().next().and_then(|line| line.strip_prefix(FORMAT)).ok_or(BadRecord::OtherFormat)?;
         let mut words = first.split_whitespace();
@@ -217,7 +217,7 @@ impl Recorded {
         is_sound.then_some(Recorded { n_replicas, n_clients, end, is_cut_short, ..Recorded::default() })
     }
 
-    /// Takes in a line. What it speaks of must have come before.
+    /// Parses one line and adds it to the run. Anything it refers to must already be defined.
     fn take(&mut self, line: &str) -> Option<()> {
         let (kind, rest) = line.split_once(' ').unwrap_or((line, ""));
         match kind {
@@ -286,7 +286,7 @@ impl Recorded {
         }
     }
 
-    /// Whether all that an event speaks of is there.
+    /// Returns whether everything that the event refers to is defined.
     fn has(&self, event: EventKind) -> bool {
         match event {
             EventKind::Step(step) => usize::from(step) < self.steps.len(),
@@ -302,7 +302,7 @@ impl Recorded {
     }
 }
 
-/// A text that stands on one line.
+/// Replaces line breaks and tabs with spaces.
 fn one_line(text: &str) -> String {
     text.replace(['\n', '\r', '\t'], " ")
 }
@@ -311,7 +311,7 @@ fn read<T: FromStr>(word: Option<&str>) -> Option<T> {
     word?.parse().ok()
 }
 
-/// A time, or none.
+/// Parses a time, or `-` for none.
 fn maybe(word: Option<&str>) -> Option<Option<Tick>> {
     match word? {
         "-" => Some(None),
@@ -361,7 +361,7 @@ fn fate(word: &str) -> Option<Fate> {
     ALL.into_iter().find(|fate| (*fate as u8).to_string() == word)
 }
 
-/// An outcome in one word: `pending`, `late`, `done,7@3`, `refused,1,2`. A set is `{bread+milk}`.
+/// Formats an outcome as one field: `pending`, `late`, `done,7@3`, `refused,1,2`. A set is `{bread+milk}`.
 fn outcome_text(outcome: &Outcome) -> String {
     let (name, seen) = match outcome {
         Outcome::Pending => ("pending", &[][..]),

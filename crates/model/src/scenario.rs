@@ -1,28 +1,28 @@
-//! What a student does to a cluster, and when: the steps of a scenario, in one notation.
+//! The scenario notation: timed faults and client requests, with a parser and a formatter.
 //!
 //! ```text
 //! 12.5 crash r2                  at 12.5 ms
 //! 20 restart r2
-//! 12 stand r2                    its election timer runs out now, where the protocol has one
-//! 0 slow r1 30                   every message to r1 takes 30 ms longer; 0 ends it
-//! 0 skew r1 -50                  the clock of r1 is 50 ms behind
-//! 5 partition r0 r1 c0 | r2 c1   no message between the groups, either way
-//! 5 partition r0 > r2            no message from left to right
-//! 9 heal                         every cut; `heal r0 > r2` and `heal r0 | r2` these links only
-//! 3 hold r0 > r2                 messages wait at their destination's door; also `|`, and `hold m12` for one message
-//! 8 release                      all that wait; `release r0 > r2`, `release m12` these only
+//! 12 stand r2                    fires r2's election timer, if the protocol has one
+//! 0 slow r1 30                   adds 30 ms to every message to r1; 0 removes the delay
+//! 0 skew r1 -50                  sets r1's clock 50 ms behind
+//! 5 partition r0 r1 c0 | r2 c1   drops messages between the groups, in both directions
+//! 5 partition r0 > r2            drops messages from left to right
+//! 9 heal                         heals all partitions; `heal r0 > r2` and `heal r0 | r2` only those links
+//! 3 hold r0 > r2                 buffers messages at their destination; also `|`, and `hold m12` for one message
+//! 8 release                      delivers all held messages; `release r0 > r2` and `release m12` only those
 //! 4 drop m12
 //! 4 duplicate m12
-//! 1 write c0 r0 x=7              client c0 asks replica r0; without a client c0, without a replica the client's own
-//! 1 write x                      without a value: one that no other write has
+//! 1 write c0 r0 x=7              client c0 asks replica r0; the defaults are c0 and the client's own replica
+//! 1 write x                      writes a unique value
 //! 2 read c1 x
-//! 2 add c0 cart=milk             to a set
-//! 2 withdraw c0 balance=80       from a number, not below zero
-//! 2 increment c0 likes=1         a number
-//! 0..200/25 read c1 x            at 0, 25, … up to 200 ms
+//! 2 add c0 cart=milk             adds to a set
+//! 2 withdraw c0 balance=80       subtracts from a number, unless it would become negative
+//! 2 increment c0 likes=1         adds to a number
+//! 0..200/25 read c1 x            repeats at 0, 25, … up to 200 ms
 //! ```
 //!
-//! Steps stand on lines of their own, or between semicolons. Steps at the same time happen in the order they stand.
+//! Steps are separated by newlines or semicolons. Steps with the same time run in the order written.
 
 use std::fmt;
 use std::str::FromStr;
@@ -32,62 +32,62 @@ use crate::history::{Command, Value};
 use crate::ids::{Endpoint, IdError, MessageId, Word};
 use crate::tick::{Tick, parse_duration, split_at_dots};
 
-/// The most steps of a scenario.
+/// Maximum number of steps in a scenario.
 pub const STEPS_MAX: usize = 200;
-/// The latest time of a step: a minute.
+/// Latest time of a step.
 pub const AT_MAX: Tick = Tick::MINUTE;
-/// The most times that one step is repeated.
+/// Maximum number of repetitions of one step.
 pub const REPEATS_MAX: u64 = 500;
 
-/// Something that happens to the cluster at a time.
+/// A timed action in a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Step {
-    /// When, or when for the first time.
+    /// Time of the first occurrence.
     pub at: Tick,
-    /// Again and again, if set.
+    /// Repetition, if any.
     pub repeat: Option<Repeat>,
-    /// What happens. Fields cannot have a second name, so this one keeps the old word for an action.
+    /// The action. (The field's name is part of the released API.)
     pub deed: Action,
 }
 
-/// How a step is repeated.
+/// The repetition of a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Repeat {
-    /// No repetition is later.
+    /// Latest time of a repetition, inclusive.
     pub until: Tick,
-    /// The time between two.
+    /// Interval between repetitions.
     pub every: Tick,
 }
 
-/// What a step does to the cluster.
+/// A fault, a recovery or a client request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Action {
-    /// The replica stops and forgets what is not durable.
+    /// Crashes the replica, which loses its volatile state.
     Crash(u8),
-    /// It starts again, with what is durable.
+    /// Restarts the replica from its durable state.
     Restart(u8),
-    /// The replica's election timer runs out.
+    /// Election timeout: fires the replica's election timer.
     Stand(u8),
-    /// Every message to the replica takes this much longer.
+    /// Adds this latency to every message to the replica.
     Slow(u8, Tick),
-    /// The replica's clock is off by so many microseconds.
+    /// Sets the replica's clock skew in microseconds.
     Skew(u8, i64),
-    /// Links lose everything.
+    /// Drops all messages on these links.
     Partition(Links),
-    /// Links work again; all of them where none are named.
+    /// Heals these links, or all links if `None`.
     Heal(Option<Links>),
-    /// What arrives waits.
+    /// Buffers messages at their destination instead of delivering them.
     Hold(Wait),
-    /// What waits arrives; everything where nothing is named.
+    /// Delivers these held messages, or all of them if `None`.
     Release(Option<Wait>),
-    /// A message in flight is lost.
+    /// Drops an in-flight message.
     Drop(MessageId),
-    /// A message in flight arrives a second time, later.
+    /// Delivers a second copy of an in-flight message later.
     Duplicate(MessageId),
-    /// A client asks for something.
+    /// Client request: invokes an operation.
     Ask(Ask),
 }
 
@@ -98,13 +98,13 @@ pub type Deed = Action;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Links {
-    /// All links between members of different groups, both ways.
+    /// All links between members of different groups, in both directions.
     Between(Vec<Vec<Endpoint>>),
-    /// From each of the first to each of the second.
+    /// The links from each endpoint in the first list to each in the second.
     From(Vec<Endpoint>, Vec<Endpoint>),
 }
 
-/// What is held back.
+/// The messages that a `hold` or `release` step applies to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Wait {
@@ -112,57 +112,57 @@ pub enum Wait {
     Message(MessageId),
 }
 
-/// A client's operation.
+/// A client request in a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Ask {
     pub client: u8,
-    /// The replica that coordinates, if it is not the client's own.
+    /// The coordinator; `None` to use the client's routing.
     pub replica: Option<u8>,
     pub key: Word,
-    /// For a write without a value: none. The run gives it one of its own.
+    /// `None` for a write without a value, to which the simulator assigns a unique one.
     pub action: Option<Command>,
 }
 
-/// Why a text is no step.
+/// Error returned when parsing a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StepError {
-    /// No time at the start; holds the text that stands there.
+    /// The step starts with this text instead of a valid time.
     Time(String),
     /// Later than [`AT_MAX`], or repeated more often than [`REPEATS_MAX`] times.
     Limit(String),
-    /// No action of that name.
+    /// Unknown action, with its name.
     Deed(String),
-    /// An action without what it needs, or with more; holds an example of the action.
+    /// Wrong arguments for the action. Holds an example of correct usage.
     Shape(&'static str),
-    /// A name that is none.
+    /// An invalid identifier.
     Id(IdError),
     /// More than [`STEPS_MAX`] steps.
     TooMany,
 }
 
-/// A line that is no step.
+/// A line that failed to parse.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BadStep {
-    /// Counted from 1.
+    /// Line number, counted from 1.
     pub line: usize,
     pub text: String,
     pub error: StepError,
 }
 
 impl Step {
-    /// A step that happens once.
+    /// Creates a step that does not repeat.
     pub fn once(at: Tick, action: Action) -> Step {
         Step { at, repeat: None, deed: action }
     }
 
-    /// When it happens the next time, after it has happened.
+    /// Returns the time of the repetition after the one at `now`, if any.
     pub fn next(&self, now: Tick) -> Option<Tick> {
         let repeat = self.repeat?;
         Some(Tick(now.0 + repeat.every.0.max(1))).filter(|next| *next <= repeat.until)
     }
 
-    /// A replica that it names and that a cluster of so many does not have; the run leaves such a step out.
+    /// Returns a replica named by the step that is outside a cluster of `n_replicas`. The simulator skips such a step.
     pub fn missing(&self, n_replicas: u8) -> Option<u8> {
         let of_links = |links: &Links| {
             let groups: Vec<&Vec<Endpoint>> = match links {
@@ -184,13 +184,14 @@ impl Step {
         named.into_iter().find(|replica| *replica >= n_replicas)
     }
 
-    /// All times at which it happens, first to last.
+    /// Returns the times of all occurrences in order.
     pub fn times(&self) -> impl Iterator<Item = Tick> {
         std::iter::successors(Some(self.at), |now| self.next(*now))
     }
 }
 
-/// Reads steps on lines or between semicolons. Lines that are none are left out and told; empty ones are nothing.
+/// Parses steps separated by newlines or semicolons. Returns the valid steps and the invalid lines; blank lines are
+/// ignored.
 pub fn parse_steps(text: &str) -> (Vec<Step>, Vec<BadStep>) {
     let (mut steps, mut bad) = (Vec::new(), Vec::new());
     for (i, line) in text.split(['\n', ';']).enumerate() {
@@ -207,7 +208,7 @@ pub fn parse_steps(text: &str) -> (Vec<Step>, Vec<BadStep>) {
     (steps, bad)
 }
 
-/// The steps as one line, for links: `0 crash r2;1 write c0 x=7`.
+/// Formats steps on one line, for URLs: `0 crash r2;1 write c0 x=7`.
 pub fn write_steps(steps: &[Step]) -> String {
     let mut text = String::new();
     for step in steps {
@@ -229,7 +230,7 @@ impl FromStr for Step {
     }
 }
 
-/// Reads `12.5` or `0..200/25`.
+/// Parses `12.5` or `0..200/25`.
 fn parse_time(text: &str) -> Result<(Tick, Option<Repeat>), StepError> {
     let Some((from, rest)) = split_at_dots(text) else { return Ok((parse_ms(text)?, None)) };
     let (until, every) = rest.split_once('/').ok_or_else(|| StepError::Time(text.into()))?;
@@ -243,7 +244,7 @@ fn parse_time(text: &str) -> Result<(Tick, Option<Repeat>), StepError> {
     Ok((at, Some(Repeat { until, every })))
 }
 
-/// Reads milliseconds with up to three decimals, or a time with its unit, such as `1.5s`.
+/// Parses milliseconds with up to three decimals, or a duration with a unit, such as `1.5s`.
 fn parse_ms(text: &str) -> Result<Tick, StepError> {
     if text.ends_with(|c: char| c.is_ascii_alphabetic()) {
         return match parse_duration(text) {
@@ -336,7 +337,7 @@ fn parse_wait(text: &str, example: &'static str) -> Result<Wait, StepError> {
     Ok(Wait::Links(parse_links(text, example)?))
 }
 
-/// Reads what follows the name of an operation: `[c0] [r0] x=7`.
+/// Parses the arguments of a client request: `[c0] [r0] x=7`.
 fn parse_ask(name: &str, text: &str) -> Result<Ask, StepError> {
     let example = match name {
         "read" => "read c0 r1 x",
@@ -370,7 +371,7 @@ fn parse_ask(name: &str, text: &str) -> Result<Ask, StepError> {
     Ok(Ask { client: client.unwrap_or(0), replica, key: word(key)?, action })
 }
 
-/// A number where it is one that reads back as it stands, a word otherwise.
+/// Parses a number if the text is in canonical form, and a string otherwise, so that values round-trip.
 fn parse_value(text: &str) -> Result<Value, StepError> {
     match text.parse::<i64>() {
         Ok(number) if number.to_string() == text => Ok(Value::Number(number)),
@@ -378,7 +379,7 @@ fn parse_value(text: &str) -> Result<Value, StepError> {
     }
 }
 
-/// Milliseconds as in the notation: `12.5`.
+/// Formats a time in milliseconds, as in the notation: `12.5`.
 pub fn ms(tick: Tick) -> String {
     fixed(tick.0, 3)
 }

@@ -1,21 +1,21 @@
-//! Virtual time in whole microseconds, and durations as people write them.
+//! Virtual time in integer microseconds, with parsing and formatting of durations.
 //!
-//! A year is the mean Gregorian year of 365.2425 days and a month its twelfth; both are whole microseconds.
+//! A year is the mean Gregorian year of 365.2425 days, and a month is a twelfth of that; both are whole microseconds.
 //!
-//! Two notations: [`Tick`]'s Display is for reading (`8 h 45 min 57.0 s`, rounded), and [`Tick::compact`] with
-//! [`parse_duration`] is for typing (`8h45m57s`, exact, and read back as the same tick).
+//! There are two formats. [`Tick`]'s `Display` is rounded for reading (`8 h 45 min 57.0 s`). [`Tick::compact`] is exact
+//! (`8h45m57s`) and round-trips through [`parse_duration`].
 
 use std::fmt;
 use std::ops::{Add, Sub};
 
 use crate::decimal::{Decimal, fixed};
 
-/// A point in virtual time or a length of it, in microseconds: up to 584,542 years.
+/// An instant or a duration in virtual time, in microseconds. The range is 584,542 years.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Tick(pub u64);
 
-/// The periods over which downtime is counted.
+/// A period over which downtime is measured.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Period {
     /// 365.2425 days.
@@ -28,29 +28,25 @@ pub enum Period {
     Day,
 }
 
-/// Why a text is not a duration.
+/// Error returned when parsing a duration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DurationError {
-    /// Not numbers each followed by a unit; holds the text.
+    /// The input, which is not a sequence of numbers with units.
     Malformed(String),
-    /// A unit that we do not know; holds the unit.
+    /// The unrecognised unit.
     UnknownUnit(String),
-    /// More than [`Tick::MAX_TYPED`]; holds the text.
+    /// The input, which exceeds [`Tick::MAX_TYPED`].
     TooLong(String),
-    /// Finer than a microsecond; holds the text.
+    /// The input, which is finer than a microsecond.
     TooFine(String),
 }
 
 impl Tick {
-    /// The start of time, and no time at all.
+    /// The start of a run, or a zero duration.
     pub const ZERO: Tick = Tick(0);
-    /// A thousandth of a second.
     pub const MILLISECOND: Tick = Tick(1_000);
-    /// A second.
     pub const SECOND: Tick = Tick(1_000_000);
-    /// A minute.
     pub const MINUTE: Tick = Tick(60 * Tick::SECOND.0);
-    /// An hour.
     pub const HOUR: Tick = Tick(60 * Tick::MINUTE.0);
     /// 24 hours.
     pub const DAY: Tick = Tick(24 * Tick::HOUR.0);
@@ -63,10 +59,11 @@ impl Tick {
     /// The longest duration that [`parse_duration`] accepts: 100,000 years.
     pub const MAX_TYPED: Tick = Tick(100_000 * Tick::YEAR.0);
 
-    /// The shortest exact notation that [`parse_duration`] reads back: `8h45m57s`, `1000h`, `30d`, `2y`, `1.5s`,
-    /// `86.4ms`.
+    /// Formats the duration exactly, in the shortest form that [`parse_duration`] accepts: `8h45m57s`, `1000h`, `30d`,
+    /// `2y`, `1.5s`, `86.4ms`.
     ///
-    /// Whole years and whole days are written so; hours are never split into days, since people say `mtbf 1000h`.
+    /// Only whole years and whole days use those units. Hours are never split into days, because people write `mtbf
+    /// 1000h`.
     pub fn compact(self) -> String {
         let us = self.0;
         for (unit, name) in [(Tick::YEAR, "y"), (Tick::DAY, "d")] {
@@ -92,7 +89,7 @@ impl Period {
     /// All periods, longest first.
     pub const ALL: [Period; 4] = [Period::Year, Period::Month, Period::Week, Period::Day];
 
-    /// How long the period is.
+    /// Returns the period's duration.
     pub fn length(self) -> Tick {
         match self {
             Period::Year => Tick::YEAR,
@@ -102,7 +99,7 @@ impl Period {
         }
     }
 
-    /// The word of the notation: `year`, `month`, `week` or `day`.
+    /// Returns the period's keyword in the notation: `year`, `month`, `week` or `day`.
     pub fn word(self) -> &'static str {
         match self {
             Period::Year => "year",
@@ -113,13 +110,12 @@ impl Period {
     }
 }
 
-/// Reads a duration such as `8h45m57s`, `4 h 30 min`, `1.5h`, `86.4ms`, `2w`, `30d` or `5y`.
+/// Parses a duration such as `8h45m57s`, `4 h 30 min`, `1.5h`, `86.4ms`, `2w`, `30d` or `5y`.
 ///
-/// Units: `y` (365.2425 days), `w`, `d`, `h`, `m` or `min`, `s`, `ms`; the parts are added up in whatever order they
-/// stand.
+/// The units are `y` (365.2425 days), `w`, `d`, `h`, `m` or `min`, `s` and `ms`. Components are summed in any order.
 ///
 /// # Errors
-/// Says what was expected where the text is no duration, is beyond [`Tick::MAX_TYPED`] or is finer than a microsecond.
+/// Fails if the text is malformed, exceeds [`Tick::MAX_TYPED`] or is finer than a microsecond.
 pub fn parse_duration(text: &str) -> Result<Tick, DurationError> {
     let malformed = || DurationError::Malformed(text.trim().into());
     let mut rest = text.trim();
@@ -148,20 +144,20 @@ pub fn parse_duration(text: &str) -> Result<Tick, DurationError> {
     }
 }
 
-/// What a unit can consist of, beyond ASCII anything that is seen: `µs` is a unit that we do not know. To tell letters
-/// from signs there would take a table, as large as this module.
+/// Returns whether `c` can be part of a unit. Any non-ASCII character other than whitespace counts, so `µs` is reported
+/// as an unknown unit. `char::is_alphabetic` would add a Unicode table as large as this module.
 fn is_letter(c: char) -> bool {
     c.is_ascii_alphabetic() || !(c.is_ascii() || c.is_whitespace())
 }
 
-/// The characters at the start that are accepted, and the rest.
+/// Splits `text` after its longest prefix of accepted characters.
 fn split_behind(text: &str, accepts: fn(char) -> bool) -> (&str, &str) {
     let end = text.find(|c| !accepts(c)).unwrap_or(text.len());
     text.split_at_checked(end).unwrap_or((text, ""))
 }
 
-/// What stands before and behind the two dots of a range. Not by `split_once`: searching for a text in another brings
-/// the standard library's machine for large ones into the program.
+/// Splits a range at `..`. Avoids `split_once`, which would link the standard library's substring search into the wasm
+/// bundle.
 pub(crate) fn split_at_dots(text: &str) -> Option<(&str, &str)> {
     let at = text.as_bytes().windows(2).position(|pair| pair == b"..")?;
     Some((text.get(..at)?, text.get(at + 2..)?))
@@ -180,15 +176,16 @@ fn unit_length(unit: &str) -> Option<Tick> {
     })
 }
 
-/// `us` rounded to a multiple of `step`, half up.
+/// Rounds `us` half up to a multiple of `step`.
 fn round_to(us: u64, step: u64) -> u64 {
     us.saturating_add(step / 2) / step * step
 }
 
-/// For reading, rounded to what matters: a tenth of a second below a day, a minute below two years, then a day.
+/// Formats the duration for reading, rounded to 0.1 s below a day, to a minute below two years, and to a day above
+/// that.
 ///
-/// `8 h 45 min 57.0 s`, `1 min 0.5 s`, `86.4 ms`, `3 d 15 h 39 min`, `11 y 150 d`. Zeros at the end are dropped where
-/// the duration is exact (`4 h`), and shown where it was rounded (`57.0 s`).
+/// Examples: `8 h 45 min 57.0 s`, `1 min 0.5 s`, `86.4 ms`, `3 d 15 h 39 min`, `11 y 150 d`. Trailing zeros are dropped
+/// if the duration is exact (`4 h`) and kept if it was rounded (`57.0 s`).
 impl fmt::Display for Tick {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let us = self.0;
@@ -228,7 +225,7 @@ impl fmt::Display for Tick {
     }
 }
 
-/// `rounded` in units of `unit` with one place, dropped where it is zero and `exact` is the same.
+/// Formats `rounded` in units of `unit` with one decimal, which is omitted if it is zero and `rounded` equals `exact`.
 fn tenths(rounded: u64, exact: u64, unit: u64) -> String {
     match (rounded / unit, rounded % unit / (unit / 10)) {
         (whole, 0) if rounded == exact => format!("{whole}"),
@@ -236,7 +233,7 @@ fn tenths(rounded: u64, exact: u64, unit: u64) -> String {
     }
 }
 
-/// The parts of `us` by units in falling order, with inner zeros and without those at the ends.
+/// Splits `us` into `units` (largest first), omitting leading and trailing zero components.
 fn units(us: u64, units: &[(Tick, &str)]) -> Vec<String> {
     let mut parts = Vec::new();
     let mut rest = us;

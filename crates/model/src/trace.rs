@@ -1,9 +1,12 @@
-//! What the simulator did: every event in order, the journey of every message, and all of it as sentences.
+//! Execution traces: every event of a run in order, a record of every message, and their rendering as text.
 //!
-//! An event is a few bytes and refers to a message, an operation, a step or a note by number; texts are made when
-//! somebody reads them. Equal scenarios give equal traces, which [`Trace::fingerprint`] makes short.
+//! An event takes 16 bytes and refers to a message, operation, step or note by index; text is generated on demand.
+//! Equal scenarios give equal traces, which [`Trace::fingerprint`] summarises.
 //!
-//! A [`Recording`] is a trace without the types of its protocol, for code that shows or judges any run.
+//! The trace is the only source for what the app shows. Messages are animated from their [`MessageRecord`]s, the log is
+//! the trace as sentences, and a replica's state comes from [`run_until`](crate::world::run_until) at the playhead.
+//!
+//! A [`Recording`] is a trace with the protocol's types erased, for code that displays or checks any run.
 
 use std::fmt::Write;
 
@@ -14,130 +17,133 @@ use crate::protocol::{Answer, Protocol, Request};
 use crate::scenario::{Action, Step, ms};
 use crate::tick::Tick;
 
-/// Something that happened.
+/// An event in a trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {
     pub at: Tick,
     pub what: EventKind,
 }
 
-/// What kind of event it is, and whom it concerns.
+/// The kind of an event and its subject.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EventKind {
-    /// The step of that place in the scenario took effect.
+    /// The scenario step with this index ran.
     Step(u16),
     /// A client invoked an operation.
     Invoked(OpId),
-    /// A client got its answer or gave up.
+    /// A client received its response or timed out.
     Returned(OpId),
-    /// A message was sent. Its [`Journey`] says how it went on.
+    /// A message was sent. Its [`MessageRecord`] says what became of it.
     Sent(MessageId),
     /// A message arrived.
     Delivered(MessageId),
     /// A message was lost.
     Lost(MessageId),
-    /// A message arrived at a door that is held shut.
+    /// A message reached its destination and was buffered by a `hold` step.
     Held(MessageId),
-    /// An answer came after the client had given up.
+    /// A response arrived after the client had timed out.
     TooLate(MessageId),
-    /// The replica noted a decision, by the note's number.
+    /// The replica logged a decision; `note` is its index in the trace.
     Noted { replica: u8, note: u32 },
-    /// The replica leads from now on.
+    /// The replica became leader.
     Leads { replica: u8, term: u16 },
-    /// The replica leads no more.
+    /// The replica stepped down.
     Follows { replica: u8 },
 }
 
 #[deprecated(note = "now `EventKind`")]
 pub type What = EventKind;
 
-/// A message on its way.
+/// A message's endpoints, timing and delivery status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Journey {
     pub from: Endpoint,
     pub to: Endpoint,
     pub sent: Tick,
-    /// When it arrives, or would.
+    /// Scheduled arrival time.
     pub due: Tick,
-    /// When it was delivered or lost; none if it is still on its way.
+    /// Time of delivery or loss; `None` while in flight.
     pub ended: Option<Tick>,
+    /// Delivery status.
     pub fate: Fate,
-    /// Whether it waited at a shut door.
+    /// Whether a `hold` step buffered it.
     pub was_held: bool,
 }
 
-/// How a message's journey ended.
+/// The delivery status of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
-    /// It has not.
+    /// In flight.
     Underway,
     Delivered,
-    /// The link was cut.
+    /// Partitioned: lost because the link was down.
     Cut,
-    /// By chance.
+    /// Lost at random.
     Lost,
-    /// A step dropped it.
+    /// Dropped by a `drop` step.
     Dropped,
-    /// The receiver was down.
+    /// Lost because the receiver was down.
     Down,
 }
 
-/// What is in a message. Most are between replicas; those of clients are boxed, since all take the room of the largest.
+/// A message's content. Client messages are rare and boxed, so that they do not enlarge every payload.
 #[derive(Debug)]
 pub enum Payload<M> {
     Request(Box<Request>),
     Answer(Box<Answer>),
     Peer(M),
-    /// A second copy of that message.
+    /// A duplicate of that message.
     Copy(MessageId),
 }
 
 #[deprecated(note = "now `Payload`")]
 pub type Parcel<M> = Payload<M>;
 
-/// Everything that happened in a run.
+/// The complete record of a run.
 pub struct Trace<P: Protocol> {
     pub events: Vec<Event>,
+    /// Message records, indexed by [`MessageId`].
     pub journeys: Vec<Journey>,
-    /// The payload of each message.
+    /// Message payloads, indexed by [`MessageId`].
     pub parcels: Vec<Payload<P::Message>>,
     pub notes: Vec<P::Note>,
     pub operations: Vec<Operation>,
     pub steps: Vec<Step>,
     pub n_replicas: u8,
     pub n_clients: u8,
-    /// When the run ended.
+    /// End time of the run.
     pub end: Tick,
-    /// Whether a limit ended the run before it was quiet.
+    /// Whether the run was truncated by the time or event limit before it became quiescent.
     pub is_cut_short: bool,
 }
 
-/// What a run recorded, without the types of its protocol.
+/// A trace with the protocol's types erased.
 pub trait Recording {
     fn events(&self) -> &[Event];
+    /// Message records: returns them indexed by [`MessageId`].
     fn journeys(&self) -> &[Journey];
     fn operations(&self) -> &[Operation];
     fn steps(&self) -> &[Step];
     fn n_replicas(&self) -> u8;
     fn n_clients(&self) -> u8;
-    /// When the run ended.
+    /// Returns the end time of the run.
     fn end(&self) -> Tick;
-    /// Whether a limit ended the run before it was quiet.
+    /// Returns whether the run was truncated by the time or event limit before it became quiescent.
     fn is_cut_short(&self) -> bool;
-    /// The message in a few words, such as `Store x=7`.
+    /// Returns a short label for the message, such as `Store x=7`.
     fn label(&self, message: MessageId) -> String;
-    /// The event as a sentence without its time, such as `r0 → r1 Store x=7 (arrives 2)`.
+    /// Describes the event without its time, such as `r0 → r1 Store x=7 (arrives 2)`.
     fn sentence(&self, event: &Event) -> String;
-    /// A short name of the whole trace: equal traces have equal ones.
+    /// Returns a short hash of the whole trace.
     fn fingerprint(&self) -> String;
 
-    /// Whether the message says nothing new; see [`Protocol::is_routine`].
+    /// Returns whether the message is periodic; see [`Protocol::is_routine`].
     fn is_routine(&self, _: MessageId) -> bool {
         false
     }
 
-    /// Whether the event deserves a line of its own: an arrival stands in the line of its sending, a client's request
-    /// in that of its invocation, and a client's answer in that of its return.
+    /// Returns whether the event gets its own log line. A delivery is reported on the line of its send, a client's
+    /// request on that of the invocation, and a response on that of the return.
     fn is_told(&self, event: &Event) -> bool {
         match event.what {
             EventKind::Step(step) => !matches!(self.steps()[usize::from(step)].deed, Action::Ask(_)),
@@ -152,12 +158,12 @@ pub trait Recording {
         }
     }
 
-    /// How the message went.
+    /// Message record: returns the one for `message`.
     fn journey(&self, message: MessageId) -> &Journey {
         &self.journeys()[message.0 as usize]
     }
 
-    /// The whole run as lines of time and sentence.
+    /// Event log: formats the whole run, one line per event with its time.
     fn story(&self) -> String {
         let mut story = String::new();
         for event in self.events().iter().filter(|event| self.is_told(event)) {
@@ -167,7 +173,7 @@ pub trait Recording {
     }
 }
 
-/// The old name of [`Recording`]. It is deprecated, but the compiler cannot warn about a trait's second name.
+/// Deprecated name of [`Recording`]. The compiler cannot warn about a re-export.
 pub use self::Recording as Told;
 
 impl<P: Protocol> Recording for Trace<P> {
@@ -229,9 +235,10 @@ impl<P: Protocol> Recording for Trace<P> {
     }
 }
 
-// What does not depend on the protocol is here once, and not in every program part that holds a protocol.
+// The functions below are not generic, so that each chunk containing a protocol does not get its own copy.
 
-/// The event as a sentence; `noted` says a replica's note. For recordings that are no [`Trace`].
+/// Describes an event; `note_text` looks up a replica's note by index. For implementors of [`Recording`] other than
+/// [`Trace`].
 pub fn sentence(trace: &dyn Recording, event: &Event, noted: &dyn Fn(u32) -> String) -> String {
     let arrow = |message: MessageId| {
         let journey = trace.journey(message);
@@ -258,7 +265,7 @@ pub fn sentence(trace: &dyn Recording, event: &Event, noted: &dyn Fn(u32) -> Str
     }
 }
 
-/// A short name of a whole recording: [`Recording::fingerprint`].
+/// Computes [`Recording::fingerprint`] for any recording.
 pub fn fingerprint(trace: &dyn Recording) -> String {
     let mut hash = Fnv1a::default();
     for event in trace.events() {
@@ -276,7 +283,7 @@ pub fn fingerprint(trace: &dyn Recording) -> String {
     short_name(hash.mixed())
 }
 
-/// How a journey ends, for the line of its sending.
+/// Describes a message's delivery status for the log line of its send.
 fn ending(journey: &Journey) -> String {
     match journey.fate {
         Fate::Delivered if journey.was_held => format!("due {}, held", ms(journey.due)),
@@ -290,7 +297,7 @@ fn ending(journey: &Journey) -> String {
 }
 
 impl EventKind {
-    /// The message that it happened to, if it did to one.
+    /// Returns the message that the event concerns, if any.
     pub fn message(self) -> Option<MessageId> {
         match self {
             EventKind::Sent(message)
@@ -302,7 +309,7 @@ impl EventKind {
         }
     }
 
-    /// A number for the kind and the number in it.
+    /// Encodes the event as a tag and a payload, for fingerprints.
     fn bits(self) -> (u8, u32) {
         match self {
             EventKind::Step(step) => (0, step.into()),
@@ -320,7 +327,7 @@ impl EventKind {
     }
 }
 
-/// What a client is told: `done`, or what it read.
+/// Formats a response: `done` for a successful write, and the outcome otherwise.
 pub(crate) fn reply_text(action: &Command, outcome: &Outcome) -> String {
     match (action, outcome) {
         (Command::Read, _) => outcome.to_string(),

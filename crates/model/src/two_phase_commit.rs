@@ -1,48 +1,51 @@
-//! Two databases that must change together, and the coordinator between them, which crashes.
+//! Two-phase commit (2PC) between two databases, with a coordinator that crashes.
 //!
-//! In two-phase commit (Gray, *Notes on Data Base Operating Systems*, 1978) the coordinator asks each participant in
-//! turn. Each saves its part, locks it, and votes. If both have voted yes, the coordinator writes “commit” to its log:
-//! that is the decision. Then it tells each participant.
+//! In two-phase commit (Gray, *Notes on Data Base Operating Systems*, 1978) the coordinator sends a prepare request to
+//! each participant in turn. Each persists its changes, keeps its locks, and votes. If both vote yes, the coordinator
+//! writes “commit” to its log, which is the commit point. It then sends the decision to each participant.
 //!
 //! ```text
-//! ask A, ask B, decide, tell A, tell B        a crash before “decide”: A and B have voted yes, and may only wait
+//! ask A, ask B, decide, tell A, tell B        a crash before “decide”: A and B have voted yes and are in doubt
 //! ```
 //!
-//! [`table`] tries a crash before each of these steps, so what holds in every row always holds. A participant that has
-//! not voted yet gives up by itself. One that has voted yes follows the [`Silence`] rule, unless a majority of several
-//! servers keeps votes and decision: then another of them finishes the work, as in Paxos Commit (Gray and Lamport,
-//! *Consensus on Transaction Commit*, 2006), which costs one message delay more.
+//! [`table`] runs the plan once for each crash point. Crash points lie between steps, so neither randomness nor the
+//! simulator is needed, and a property that holds in every row always holds. A participant that has not voted aborts
+//! unilaterally. One that has voted yes follows the [`InDoubtPolicy`], unless the votes and the decision are replicated
+//! on a majority of several servers. Another of those servers then completes the transaction, as in Paxos Commit (Gray
+//! and Lamport, *Consensus on Transaction Commit*, 2006), at the cost of one more message delay.
 //!
-//! What is left out: participants that crash, and what happens when the coordinator is back. It then finds its log, and
-//! whoever waits learns the decision. How many transactions wait at a crash is in
+//! Not modelled: participant crashes, and coordinator recovery, in which the coordinator reads its log and sends the
+//! decision to blocked participants. For the number of transactions that a crash blocks, see
 //! [`maths::commit`](crate::maths::commit).
 
-/// Who keeps votes and decision.
+/// Storage for the votes and the decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Keeper {
     /// The coordinator's own log.
     Coordinator,
-    /// Most of several servers, of which one may crash.
+    /// A majority of several servers, one of which may crash.
     Majority,
 }
 
-/// What a participant does that has voted yes and hears nothing more.
+/// Behaviour of an in-doubt participant: one that has voted yes and receives no decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Silence {
-    /// It keeps its part locked until the coordinator is back.
+    /// Blocks, holding its locks until the coordinator recovers.
     Wait,
-    /// It asks the other participants, and waits if none of them can say.
+    /// Cooperative termination: asks the other participants, and blocks if none knows the outcome.
     Ask,
-    /// It undoes its part.
+    /// Aborts unilaterally (a heuristic decision).
     Abort,
-    /// It makes its part final.
+    /// Commits unilaterally (a heuristic decision).
     Commit,
 }
 
-/// How the databases change together.
+/// Configuration of a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Plan {
+    /// Decision store: where the votes and the decision are persisted.
     pub keeper: Keeper,
+    /// In-doubt policy of the participants.
     pub silence: Silence,
     /// Whether B votes no, for example because its account is closed.
     pub has_refusal: bool,
@@ -57,7 +60,7 @@ pub enum Participant {
 
 use Participant::{A, B};
 
-/// Something that the coordinator does.
+/// A step of the coordinator: send a prepare request, log the decision, or send the decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
     Ask(Participant),
@@ -65,49 +68,49 @@ pub enum Step {
     Tell(Participant),
 }
 
-/// What the coordinator does if it does not crash.
+/// The coordinator's steps in a run without a crash.
 pub const STEPS: [Step; 5] = [Step::Ask(A), Step::Ask(B), Step::Decide, Step::Tell(A), Step::Tell(B)];
 
-/// What became of a participant's part.
+/// Final state of the transaction at one participant: committed, aborted or blocked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
     Changed,
     Unchanged,
-    /// It is locked, until the coordinator is back.
+    /// Blocked in doubt, holding its locks until the coordinator recovers.
     Waits,
 }
 
-/// What came of a transaction.
+/// Result of one transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CommitRun {
-    /// Before which of [`STEPS`] the coordinator crashed, if it did.
+    /// The crash point, if any: index of the step of [`STEPS`] before which the coordinator crashed.
     pub crash: Option<usize>,
-    /// Of A and of B.
+    /// Transaction states at A and B.
     pub fates: [Fate; 2],
 }
 
 impl CommitRun {
-    /// Whether neither part changed without the other. What waits will follow the decision, and counts as either.
+    /// Returns whether atomicity holds. A blocked participant will follow the decision, so it matches either outcome.
     pub fn is_whole(&self) -> bool {
         !(self.fates.contains(&Fate::Changed) && self.fates.contains(&Fate::Unchanged))
     }
 
-    /// Whether anybody waits.
+    /// Returns whether any participant is blocked.
     pub fn has_waiting(&self) -> bool {
         self.fates.contains(&Fate::Waits)
     }
 }
 
-/// A run without a crash, then one for each step before which the coordinator can crash.
+/// Runs the plan without a crash, then once for each crash point.
 pub fn table(plan: &Plan) -> Vec<CommitRun> {
     std::iter::once(None).chain((0..STEPS.len()).map(Some)).map(|crash| run(plan, crash)).collect()
 }
 
-/// What happens if the coordinator crashes just before one of [`STEPS`], or never.
+/// Runs the plan with a coordinator crash just before the given step of [`STEPS`], or without a crash.
 pub fn run(plan: &Plan, crash: Option<usize>) -> CommitRun {
     let done = &STEPS[..crash.unwrap_or(STEPS.len())];
     let is_told = |who| done.contains(&Step::Tell(who));
-    // Whoever has not promised anything can make the other give up.
+    // A participant that has not voted yes can force an abort.
     let can_refuse = |who| !done.contains(&Step::Ask(who)) || plan.has_refusal && who == B;
     let decision = if plan.has_refusal { Fate::Unchanged } else { Fate::Changed };
     let alone = |who, other| match plan.silence {
@@ -120,7 +123,7 @@ pub fn run(plan: &Plan, crash: Option<usize>) -> CommitRun {
         Silence::Ask if can_refuse(other) => Fate::Unchanged,
         Silence::Ask => Fate::Waits,
     };
-    // The next server of the majority finds all votes that were given, and a missing one is a no.
+    // The replacement coordinator finds every vote that was cast, and treats a missing vote as no.
     let together = if can_refuse(A) || can_refuse(B) { Fate::Unchanged } else { Fate::Changed };
     let fates = match plan.keeper {
         Keeper::Coordinator => [alone(A, B), alone(B, A)],
@@ -129,7 +132,7 @@ pub fn run(plan: &Plan, crash: Option<usize>) -> CommitRun {
     CommitRun { crash, fates }
 }
 
-/// The earlier name of [`CommitRun`].
+/// Deprecated alias of [`CommitRun`].
 #[deprecated(note = "now `CommitRun`")]
 pub type Run = CommitRun;
 
@@ -139,7 +142,7 @@ mod tests {
 
     const PLAN: Plan = Plan { keeper: Keeper::Coordinator, silence: Silence::Wait, has_refusal: false };
 
-    /// A letter for each participant: changed, unchanged, waits.
+    /// Encodes each row as one letter per participant: changed, unchanged or waits.
     fn fates(plan: Plan) -> Vec<String> {
         let letter = |fate: &Fate| match fate {
             Fate::Changed => 'c',

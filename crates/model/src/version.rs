@@ -1,38 +1,37 @@
-//! Which of two values is newer, and whether either is: version vectors, dots and stamps.
+//! Version vectors, dots and last-write-wins timestamps.
 //!
-//! A [`VersionVector`] counts, for each replica, the writes that it coordinated (Parker et al. 1983). Each write gets a
-//! [`Dot`], the next number of its coordinator, and carries the vector that its client had read; a value is replaced
-//! exactly by values whose client had read its dot (dotted version vectors, Preguiça et al. 2010). So two writes
-//! through the same coordinator by clients that have not seen each other stay siblings, where a plain vector would lose
-//! one.
+//! A [`VersionVector`] counts the writes that each replica has coordinated (Parker et al. 1983). Each write gets a
+//! [`Dot`], its coordinator's next sequence number, and carries the vector that its client had read. A value is
+//! superseded exactly by the values whose client had read its dot (dotted version vectors, Preguiça et al. 2010). Two
+//! concurrent writes through the same coordinator therefore stay siblings, where a plain version vector would lose one.
 
 use std::cmp::Ordering;
 use std::fmt;
 
 use crate::tick::Tick;
 
-/// The most replicas that a version vector counts.
+/// Maximum number of replicas in a version vector.
 pub const COUNTED_MAX: usize = 9;
 
-/// How many writes of each replica are known.
+/// The number of known writes from each replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub struct VersionVector([u16; COUNTED_MAX]);
 
-/// One write: the `counter`-th (from 1) that `replica` coordinated for a key.
+/// The identity of a write: the `counter`-th (from 1) that `replica` coordinated for a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Dot {
     pub replica: u8,
     pub counter: u16,
 }
 
-/// The time of a write as its coordinator's clock shows it; ties go to the higher replica.
+/// A last-write-wins timestamp from the coordinator's clock. Ties go to the higher replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Stamp {
     pub clock: Tick,
     pub replica: u8,
 }
 
-/// The four answers of comparing versions.
+/// The causal order of two versions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Order {
     Before,
@@ -42,31 +41,31 @@ pub enum Order {
 }
 
 impl VersionVector {
-    /// Whether the write is known.
+    /// Returns whether the vector includes the write.
     pub fn contains(&self, dot: Dot) -> bool {
         self.0.get(usize::from(dot.replica)).is_some_and(|counter| *counter >= dot.counter)
     }
 
-    /// Makes the write known, and all earlier ones of its replica.
+    /// Adds the write and all earlier writes of its replica.
     pub fn insert(&mut self, dot: Dot) {
         if let Some(counter) = self.0.get_mut(usize::from(dot.replica)) {
             *counter = (*counter).max(dot.counter);
         }
     }
 
-    /// Makes known what the other one knows.
+    /// Merges `other` by taking the element-wise maximum.
     pub fn join(&mut self, other: &VersionVector) {
         for (mine, theirs) in self.0.iter_mut().zip(other.0) {
             *mine = (*mine).max(theirs);
         }
     }
 
-    /// How many writes of a replica are known.
+    /// Returns the number of known writes from `replica`.
     pub fn count(&self, replica: u8) -> u16 {
         self.0.get(usize::from(replica)).copied().unwrap_or(0)
     }
 
-    /// Whether this one is before, after, equal to or concurrent with the other.
+    /// Returns whether this vector is before, after, equal to or concurrent with `other`.
     pub fn compare(&self, other: &VersionVector) -> Order {
         let pairs = || self.0.iter().zip(&other.0).map(|(mine, theirs)| mine.cmp(theirs));
         let (is_less, is_more) = (pairs().any(Ordering::is_lt), pairs().any(Ordering::is_gt));
@@ -91,7 +90,7 @@ impl fmt::Display for Order {
     }
 }
 
-/// The replicas with known writes: `[r0:2 r2:1]`.
+/// Formats the non-zero entries: `[r0:2 r2:1]`.
 impl fmt::Display for VersionVector {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("[")?;
@@ -110,7 +109,7 @@ impl fmt::Display for Dot {
     }
 }
 
-/// `12.5@r0`, the clock in milliseconds.
+/// Formats as `12.5@r0`, with the clock in milliseconds.
 impl fmt::Display for Stamp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}@r{}", crate::scenario::ms(self.clock), self.replica)

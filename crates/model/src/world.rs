@@ -1,20 +1,23 @@
-//! The simulator: moves messages through virtual time, and makes happen what steps and handlers ask for.
+//! The deterministic discrete-event simulator: runs a protocol's replicas, clients and network in virtual time.
 //!
-//! One queue holds all that is to come, by time and then by the order of asking; taking the first until nothing is left
-//! is the whole run. So a run is determined by its [`Setup`] and its protocol, and stopping it at a time gives exactly
-//! the beginning of the longer one.
+//! One event queue holds everything that is scheduled, ordered by time and then by insertion. A run pops events until
+//! none is left, and executes the effects that steps and handlers request. Each directed link and each replica has its
+//! own RNG stream, so an extra write changes only what it causes. A run is thus determined by its [`Setup`] (seed,
+//! network, client timeout, steps) and its protocol, and stopping early gives an exact prefix of the full run. To go
+//! back in time, run again with [`run_until`].
 //!
-//! A client issues one operation at a time: what it is told to do meanwhile waits its turn. It gives up after the
-//! time-out, and an answer that comes later is not used.
+//! A client has one operation in flight at a time and queues the rest. It gives up after the client timeout and ignores
+//! a later response. It then cannot know whether its write took effect, and the checks treat the write as
+//! indeterminate. [`Routing`] decides which replica it contacts, and hence what it observes under replication lag.
 //!
-//! What a step asks of a replica or a client that the cluster does not have is left out.
+//! Steps that name a replica or client outside the cluster are skipped.
 //!
-//! What a timer of the background (such as anti-entropy) sets off belongs to the background, and does not keep the run
-//! going: a run ends when all else is done and the background has had [`Setup::settle`] since then. What is on its way
-//! at that time still arrives. A limit on time and events ends the other runs.
+//! Everything caused by a background timer (anti-entropy, hinted handoff) is background activity, which does not keep
+//! the run alive. A run ends [`Setup::settle`] after all other activity has stopped; messages in flight at that time
+//! are still delivered. Limits on time and events end the runs that never become quiescent.
 //!
-//! The site is compiled for size, and then even the smallest function stays a call. So those that each message passes
-//! through are marked to be inlined.
+//! The wasm bundle is optimised for size, which leaves even tiny functions as calls, so the functions on every
+//! message's path are marked `#[inline(always)]`.
 
 use std::collections::VecDeque;
 
@@ -31,14 +34,14 @@ use crate::tick::Tick;
 use crate::trace::{Event, EventKind, Fate, Journey, Payload, Trace};
 use crate::version::VersionVector;
 
-/// The most events of a run; one that has more is cut short.
+/// Maximum number of events. A longer run is truncated.
 pub const EVENTS_MAX: usize = 2_000_000;
-/// The latest virtual time of a run: ten minutes.
+/// Maximum virtual time of a run: ten minutes.
 pub const TIME_MAX: Tick = Tick(600 * Tick::SECOND.0);
-/// How many messages a trace has room for at first: a search makes many runs, and most of them have fewer.
+/// Initial message capacity of a trace. A search makes many runs, and most have fewer messages than this.
 const MESSAGES_AT_FIRST: usize = 128;
 
-/// Everything that a run depends on, besides its protocol.
+/// All inputs of a run other than its protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Setup {
@@ -48,33 +51,33 @@ pub struct Setup {
     /// Up to [`CLIENTS_MAX`](crate::ids::CLIENTS_MAX).
     pub n_clients: u8,
     pub network: NetworkSetup,
-    /// How long a client waits for an answer.
+    /// Client timeout: how long a client waits for a response.
     pub patience: Tick,
-    /// Which replica a client asks where a step names none.
+    /// How a client chooses a replica when a step names none.
     pub routing: Routing,
-    /// How long the background goes on after all else is quiet.
+    /// How long background activity continues after everything else has stopped.
     pub settle: Tick,
-    /// The most events, at most [`EVENTS_MAX`].
+    /// Event limit, at most [`EVENTS_MAX`].
     pub n_events_max: usize,
     pub steps: Vec<Step>,
 }
 
-/// Which replica a client asks. Its own is the one with its number; where the replicas stand at sites, the first of the
-/// client's site.
+/// A client's policy for choosing a replica. Its own replica is the one with the same number or, with sites, the first
+/// replica of its site.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Routing {
-    /// Its own, even if that is down.
+    /// Always its own replica, even if that is down.
     Own,
-    /// Its own, until that is down or does not answer in time; then the next one that is up and can be reached, for
-    /// good.
+    /// Its own replica until that is down or times out. The client then switches permanently to the next one that is up
+    /// and reachable.
     Sticky,
-    /// One that is up after the other, in turn.
+    /// Round-robin over the replicas that are up.
     Rotate,
 }
 
 impl Default for Setup {
-    /// Three replicas a millisecond apart and one client, with nothing to do.
+    /// Returns three replicas 1 ms apart, one client and no steps.
     fn default() -> Setup {
         Setup {
             seed: 1,
@@ -90,116 +93,115 @@ impl Default for Setup {
     }
 }
 
-/// A timer that was set.
 struct Alarm<T> {
-    /// How often its replica had crashed then: a crash drops all timers.
+    /// The replica's incarnation when the timer was set. A crash cancels all its timers.
     life: u32,
     timer: T,
 }
 
-/// What the simulator knows about a replica.
+/// The simulator's own state for a replica.
 #[derive(Clone, Copy)]
 struct Node {
     is_up: bool,
-    /// How often it has crashed.
+    /// Number of crashes so far.
     life: u32,
     skew_us: i64,
 }
 
-/// A client.
+/// A client's session state.
 #[derive(Debug, Default)]
 struct Session {
-    /// What it waits for.
+    /// The operation in flight.
     open: Option<OpId>,
-    /// The replica that it asks next, where no step says otherwise.
+    /// The replica to contact next, unless a step names one.
     at: u8,
-    /// Whether that one has not answered in time.
+    /// Whether the last request to that replica timed out.
     has_doubts: bool,
-    /// What it is to do next.
+    /// Requests queued behind the pending one.
     waiting: VecDeque<Ask>,
     keys: Vec<Memory>,
 }
 
-/// What a client knows of a key.
+/// A client's causal context for one key.
 #[derive(Debug)]
 struct Memory {
     key: Word,
     context: VersionVector,
-    /// The writes that it has seen, its own among them.
+    /// The writes that the client has seen, including its own.
     writes: Vec<OpId>,
-    /// The latest of them.
+    /// The highest id in `writes`.
     newest: Option<OpId>,
     has_written: bool,
 }
 
-/// A cluster in virtual time.
+/// A running simulation of a cluster.
 pub struct World<'a, P: Protocol> {
     protocol: &'a P,
     setup: &'a Setup,
     now: Tick,
-    /// Up to when things were let happen.
+    /// The time up to which the simulation has been advanced.
     until: Tick,
     network: Network,
     nodes: Box<[Node]>,
-    /// What a handler gets: the state of each replica, and its luck.
+    /// Each replica's protocol state and RNG, which are passed to its handlers.
     states: Vec<(P::Replica, Stream)>,
-    /// Up to the last client that has asked anything.
+    /// Client sessions, created on demand up to the highest client that has sent a request.
     sessions: Vec<Session>,
     queue: Agenda,
-    /// How many clients wait for an answer. Each counts as an entry that keeps the run alive.
+    /// Number of operations in flight. Each also counts in the queue's `n_alive`.
     n_open: usize,
-    /// When the last such entry was done.
+    /// Time of the last event that kept the run alive.
     quiet_since: Tick,
-    /// Whether what happens now was brought about by a timer of the background: then what it sends is background too.
+    /// Whether the current event is background activity. If so, the messages it sends are too.
     is_background: bool,
     timers: Vec<Option<Alarm<P::Timer>>>,
     free_timers: Vec<u32>,
-    /// Messages at doors that are shut, in order of arrival.
+    /// Messages buffered by `hold` steps, in arrival order.
     at_doors: Vec<MessageId>,
-    /// Messages that are held one by one.
+    /// Messages held individually, by id.
     held_alone: Vec<MessageId>,
-    /// What people go on asking, if they do.
+    /// Closed-loop clients, in live mode.
     going: Option<Going<'a, P>>,
-    /// Who has begun to lead last, with its term.
+    /// The term and id of the most recently elected leader.
     leader: (u16, u8),
-    /// A bit for each replica that the present event concerns.
+    /// Bitmask of the replicas affected by the current event.
     touched: u32,
     trace: Trace<P>,
 }
 
-/// Runs a scenario to its end.
+/// Runs a scenario to completion.
 pub fn run<P: Protocol>(protocol: &P, setup: &Setup) -> Run<P> {
     World::new(protocol, setup).run_out()
 }
 
-/// The run as it is at a time: exactly the beginning of [`run`]'s.
+/// Runs a scenario up to `until`. The result is an exact prefix of [`run`]'s.
 pub fn run_until<P: Protocol>(protocol: &P, setup: &Setup, until: Tick) -> Run<P> {
     let mut world = World::new(protocol, setup);
     world.advance(until);
     world.finish()
 }
 
-/// What came of a run.
+/// The result of a simulation.
 pub struct Run<P: Protocol> {
     pub trace: Trace<P>,
-    /// The replicas at the end, and whether each is up.
+    /// Each replica's final state, and whether it is up.
     pub replicas: Vec<(P::Replica, bool)>,
 }
 
 impl<P: Protocol> Run<P> {
-    /// What each replica holds at the end, and whether it is up.
+    /// Returns each replica's final stored values, and whether it is up.
     pub fn held(&self, protocol: &P) -> Vec<(Vec<Holding>, bool)> {
         self.replicas.iter().map(|(replica, is_up)| (protocol.holdings(replica), *is_up)).collect()
     }
 
-    /// What the replicas know of what each write was made from.
+    /// Returns the provenance of every write, as its coordinator recorded it.
     pub fn origins(&self, protocol: &P) -> Vec<Origin> {
         self.replicas.iter().flat_map(|(replica, _)| protocol.origins(replica)).collect()
     }
 }
 
 impl<'a, P: Protocol> World<'a, P> {
-    /// The cluster before the first step.
+    /// Creates the simulation and starts the replicas. No step has run yet.
     pub fn new(protocol: &'a P, setup: &'a Setup) -> World<'a, P> {
         let state = |id: u8| (protocol.replica(id), luck(setup.seed, "replica", id, None));
         let mut world = World {
@@ -243,13 +245,13 @@ impl<'a, P: Protocol> World<'a, P> {
         world
     }
 
-    /// Lets everything happen up to and including a time, or to the end of the run if that is earlier.
+    /// Processes all events up to and including `until`, or to the end of the run if that is earlier.
     pub fn advance(&mut self, until: Tick) {
         self.until = until.min(TIME_MAX);
         while self.take_next(until) {}
     }
 
-    /// The same, and shows each replica after each event that concerned it.
+    /// Like [`Self::advance`], but calls `watch` for each replica that an event affected.
     pub(crate) fn advance_watched(&mut self, until: Tick, watch: &mut dyn FnMut(&Moment<P>)) {
         self.until = until.min(TIME_MAX);
         self.touched = 0;
@@ -264,7 +266,7 @@ impl<'a, P: Protocol> World<'a, P> {
         }
     }
 
-    /// Lets the next thing happen, unless it is later; whether there was any.
+    /// Processes the next event if it is due by `until`. Returns whether there was one.
     fn take_next(&mut self, until: Tick) -> bool {
         let Some((at, due)) = self.queue.first().filter(|(at, _)| *at <= until) else { return false };
         if self.is_over(at) && !matches!(due, Due::Arrival { .. }) {
@@ -287,8 +289,8 @@ impl<'a, P: Protocol> World<'a, P> {
         true
     }
 
-    /// Lets everything happen until only the background has anything to do, and clients that wait for an answer: what
-    /// is on its way has arrived, and no time-out has passed for want of it.
+    /// Advances until only background activity and pending client operations remain: all in-flight messages have
+    /// arrived, and no client timeout has fired merely because nothing else was scheduled.
     pub(crate) fn advance_until_calm(&mut self) {
         while self.queue.n_alive > self.n_open {
             match self.queue.first() {
@@ -298,42 +300,41 @@ impl<'a, P: Protocol> World<'a, P> {
         }
     }
 
-    /// What has happened so far.
+    /// Returns the trace so far.
     pub(crate) fn trace(&self) -> &Trace<P> {
         &self.trace
     }
 
-    /// Whether a client waits for an answer.
+    /// Returns whether any operation is in flight.
     pub(crate) fn is_awaited(&self) -> bool {
         self.n_open > 0
     }
 
-    /// Whether even the background has had its time.
+    /// Returns whether the run, including its settle time, has ended by `at`.
     #[inline(always)]
     fn is_over(&self, at: Tick) -> bool {
         self.queue.n_alive == 0 && at > self.quiet_since + self.setup.settle
     }
 
-    /// The replicas as they are now, and whether each is up.
+    /// Returns each replica's current state, and whether it is up.
     pub fn replicas(&self) -> impl Iterator<Item = (&P::Replica, bool)> {
         self.states.iter().zip(&self.nodes).map(|((state, _), node)| (state, node.is_up))
     }
 
-    /// When the run ends if it is ended here.
+    /// Returns the end time that the run would have if it finished now.
     pub(crate) fn end(&self) -> Tick {
         let quiet = if self.queue.n_alive == 0 { self.quiet_since + self.setup.settle } else { self.until };
         self.now.max(quiet.min(self.until))
     }
 
-    /// Lets all the rest happen.
     pub(crate) fn run_out(mut self) -> Run<P> {
         self.advance(TIME_MAX);
-        // Whoever is still waiting then waits for ever.
+        // Anything still pending at the time limit never completes.
         self.trace.is_cut_short |= self.queue.n_alive > 0;
         self.finish()
     }
 
-    /// Ends the run here.
+    /// Stops the simulation and returns its result.
     pub fn finish(mut self) -> Run<P> {
         self.trace.end = self.end();
         let mut is_up = self.nodes.iter().map(|node| node.is_up);
@@ -375,12 +376,12 @@ impl<'a, P: Protocol> World<'a, P> {
         }
     }
 
-    /// Calls a handler of a replica and does what it wants.
+    /// Calls one of a replica's handlers and executes its effects.
     fn handle(&mut self, replica: u8, call: impl FnOnce(&P, &mut P::Replica, &mut Outbox<P>)) {
         self.touched |= 1 << replica;
         let clock = Tick(self.now.0.saturating_add_signed(self.nodes[usize::from(replica)].skew_us));
         let (protocol, n_replicas) = (self.protocol, self.setup.n_replicas);
-        // The states are set aside while the handler has one of them, since its effects change the rest of the world.
+        // Move the states out while the handler borrows one, because its effects mutate the rest of the world.
         let mut states = std::mem::take(&mut self.states);
         let (state, luck) = nth(&mut states, replica.into());
         call(protocol, state, &mut Outbox { me: replica, n_replicas, clock, luck, effects: self });
@@ -422,7 +423,7 @@ impl<P: Protocol> World<'_, P> {
             (self.timers.len() - 1) as u32
         });
         *nth(&mut self.timers, place) = Some(Alarm { life, timer });
-        // A background timer without a pause would never let the time pass.
+        // A background timer with zero delay would stop virtual time from advancing.
         let is_background = is_background || self.is_background;
         let delay = if is_background { delay.max(Tick(1)) } else { delay };
         self.queue.add(self.now + delay, Due::Timer { replica, timer: place, is_background });
@@ -490,13 +491,13 @@ impl<P: Protocol> World<'_, P> {
         }
     }
 
-    /// Hands a message to a replica that is up.
+    /// Delivers a message to a replica that is up.
     fn deliver(&mut self, replica: u8, from: Endpoint, message: MessageId) {
         if let Some(going) = &mut self.going {
             going.on_work(replica);
         }
         let original = self.original(message);
-        // The payload is set aside while the handler reads it, since its effects make new ones.
+        // Move the payload out while the handler reads it, because its effects append new payloads.
         let payload = std::mem::replace(nth(&mut self.trace.parcels, original.0), Payload::Copy(original));
         if let Payload::Request(request) = &payload {
             let received = &mut self.trace.operations[request.op.0 as usize].received;
@@ -510,7 +511,7 @@ impl<P: Protocol> World<'_, P> {
         *nth(&mut self.trace.parcels, original.0) = payload;
     }
 
-    /// The message that this one is a copy of, or itself.
+    /// Returns the message of which this one is a duplicate, or the message itself.
     #[inline(always)]
     fn original(&self, mut message: MessageId) -> MessageId {
         while let Some(Payload::Copy(of)) = self.trace.parcels.get(message.0 as usize) {
@@ -520,14 +521,14 @@ impl<P: Protocol> World<'_, P> {
     }
 }
 
-/// An item of a list. Where the program is compiled for size, indexing a `Vec` is a call, and indexing a slice is not.
+/// Indexes through a slice. When optimising for size, indexing a `Vec` is a call but indexing a slice is inlined.
 #[inline(always)]
 fn nth<T>(list: &mut [T], place: u32) -> &mut T {
     &mut list[place as usize]
 }
 
-// These two do not depend on the protocol. So each is the only code that adds to its list, and the compiler builds the
-// item in its place. A copy of more than 32 bytes is a call out of WebAssembly.
+// These two functions are not generic, so each is the only code that pushes to its vector and the compiler builds the
+// item in place. In WebAssembly, a copy of more than 32 bytes is a call out to the runtime.
 
 fn record(events: &mut Vec<Event>, at: Tick, kind: EventKind) {
     events.push(Event { at, what: kind });
@@ -605,14 +606,14 @@ impl<P: Protocol> World<'_, P> {
         }
         let own = (operation.action.is_write() && operation.outcome.is_done()).then_some(op);
         for write in operation.outcome.seen().iter().map(|seen| seen.write).chain(own) {
-            // Most writes are new to the client. The list is long, and searched for the others only.
+            // The list is long, so search it only for writes that are not newer than everything in it. Most are.
             if memory.newest < Some(write) || !memory.writes.iter().rev().any(|known| *known == write) {
                 memory.writes.push(write);
                 memory.newest = memory.newest.max(Some(write));
             }
         }
         session.open = None;
-        // Whoever does not answer is taken for down.
+        // A replica that times out is suspected to be down.
         session.has_doubts = operation.outcome == Outcome::TimedOut && operation.replica == session.at;
         self.queue.n_alive -= 1;
         self.n_open -= 1;
@@ -632,9 +633,10 @@ impl<P: Protocol> World<'_, P> {
     }
 }
 
-// People who go on and on.
+// Closed-loop clients.
 impl<'a, P: Protocol> World<'a, P> {
-    /// Has people ask again and again, under these rules; those who do already go on by them as soon as nobody waits.
+    /// Starts closed-loop clients. If they are already running, switches to these settings once no operation is
+    /// pending.
     pub(crate) fn go_on(&mut self, protocol: &'a P, round: &'a Round) {
         match &mut self.going {
             Some(going) => {
@@ -656,7 +658,8 @@ impl<'a, P: Protocol> World<'a, P> {
         }
     }
 
-    /// New rules hold while nobody waits for an answer: a request is served by those under which it was made.
+    /// Switches to the next protocol settings if no operation is pending, so that every request is served under the
+    /// settings it started with.
     fn take_rules(&mut self) {
         if let Some(going) = self.going.as_ref().filter(|_| !self.is_awaited()) {
             self.protocol = going.next.0;
@@ -678,9 +681,10 @@ impl<'a, P: Protocol> World<'a, P> {
     }
 }
 
-// Which replica a client asks.
+// Client routing.
 impl<P: Protocol> World<'_, P> {
-    /// The replica that a client asks now. That one is down is found out at once, by a connection that is refused.
+    /// Chooses the replica for a client's next request. A crashed replica is detected immediately, as by a refused
+    /// connection.
     fn route(&mut self, client: u8) -> u8 {
         let session = &mut self.sessions[usize::from(client)];
         let has_doubts = std::mem::take(&mut session.has_doubts);
@@ -688,7 +692,7 @@ impl<P: Protocol> World<'_, P> {
         let in_turn = |first: u8| (first..n).chain(0..first);
         let is_up = |replica: &u8| self.nodes[usize::from(*replica)].is_up;
         let next_up = |first: u8| in_turn(first).find(is_up).unwrap_or(at);
-        // Whoever looks for another one takes the first that lets itself be reached, and that may be the old one again.
+        // A client that fails over takes the first reachable replica, which may be the same one again.
         let is_reached = |replica: &u8| {
             let (client, replica) = (Endpoint::Client(client), Endpoint::Replica(*replica));
             !self.network.is_cut(client, replica) && !self.network.is_cut(replica, client)
@@ -711,7 +715,7 @@ impl<P: Protocol> World<'_, P> {
 }
 
 impl Setup {
-    /// The replica that belongs to a client.
+    /// Returns a client's own replica; see [`Routing`].
     pub fn own_replica(&self, client: u8) -> u8 {
         match self.network.sites {
             None => client % self.n_replicas,
@@ -799,7 +803,7 @@ impl<P: Protocol> World<'_, P> {
             }
             Some(Wait::Message(message)) => self.held_alone.retain(|held| held != message),
             Some(Wait::Links(links)) => {
-                // Who is held one by one is let go with the link.
+                // Releasing a link also releases its individually held messages.
                 let journeys = &self.trace.journeys;
                 each(links, &mut |from, to| {
                     self.held_alone.retain(|held| {
@@ -809,7 +813,7 @@ impl<P: Protocol> World<'_, P> {
                 self.network.release(Some(links));
             }
         }
-        // At once, and so before what is due now but was sent later.
+        // Deliver immediately, ahead of messages that are due now but were sent later.
         for message in std::mem::take(&mut self.at_doors) {
             self.on_arrival(message);
         }
@@ -819,7 +823,7 @@ impl<P: Protocol> World<'_, P> {
         self.trace.journeys.get(message.0 as usize).is_some_and(|journey| journey.fate == Fate::Underway)
     }
 
-    /// The copy takes as long again as the message does.
+    /// Sends a copy of an in-flight message, with the same latency counted from now.
     fn duplicate(&mut self, message: MessageId) {
         if !self.is_underway(message) {
             return;

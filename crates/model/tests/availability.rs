@@ -1,4 +1,5 @@
-//! The closed form against published figures, exact rationals, an independent decision diagram, and itself.
+//! Tests of exact availability evaluation against published figures, exact enumeration, an independent BDD library and
+//! its own invariants.
 
 use std::collections::BTreeMap;
 
@@ -29,7 +30,7 @@ fn assert_close(got: f64, expect: f64, relative: f64) {
     assert!((got - expect).abs() <= relative * expect.abs(), "{got:e} is not {expect:e}");
 }
 
-/// Availability in percent, and the unavailability to full precision.
+/// Asserts the availability as a formatted percentage, and the unavailability to full precision.
 fn check(text: &str, percent: &str, down: f64) {
     let system = system(text);
     assert_eq!(system.percent(), percent, "{text}");
@@ -129,7 +130,8 @@ fn importance_names_the_weakest_link() {
 
 #[test]
 fn small_importances_keep_their_digits() {
-    // Beside a weak link, what three nearly perfect replicas could gain drowns in any difference of two availabilities.
+    // Next to a weak link, the gain from three nearly perfect replicas would vanish in a difference of two
+    // availabilities.
     let result = evaluate(&diagram("1 of 3 a 9 nines > b 85%"), CommonCause::NONE).expect("small");
     assert_close(result.components[0].importance, 0.85e-18, 1e-14);
     assert_close(result.components[0].gain, 0.85e-27, 1e-14);
@@ -139,14 +141,14 @@ fn small_importances_keep_their_digits() {
 
 #[test]
 fn a_common_cause_breaks_redundancy() {
-    // β = 10 %: each keeps .009 of its .01, and .001 strikes both.
+    // With β = 10%, each component fails independently with probability .009, and both fail together with .001.
     let both = evaluate(&diagram("1 of 2 a 99%"), beta("10")).expect("small");
     assert_close(both.system.down, 0.001 + 0.999 * 0.009 * 0.009, 1e-14);
     assert_eq!((both.groups.len(), both.n_groups_struck()), (1, 1));
     assert_close(both.components[0].gain, both.system.down, 1e-14);
     let unlike = evaluate(&diagram("a 99% | b 96%"), beta("10")).expect("small");
     assert_close(unlike.system.down, 0.002 + 0.998 * 0.009 * 0.036, 1e-13);
-    // Were `a` perfect, nothing could strike the two at once.
+    // If `a` were perfect, there would be no common-cause failure.
     assert_close(unlike.components[0].gain, unlike.system.down, 1e-14);
     let alone = evaluate(&diagram("a 99% > b 96%"), beta("10")).expect("small");
     assert_eq!((alone.groups.len(), alone.n_groups_struck()), (0, 0));
@@ -218,7 +220,7 @@ fn reliable_and_available_are_two_things() {
 fn outages_a_year_add_up_over_a_series() {
     let result = evaluate(&diagram("a mtbf 999h mttr 1h > b 100%"), CommonCause::NONE).expect("small");
     assert_close(result.outages_per_year(Tick::HOUR), 8.765_82, 1e-12);
-    // Two in parallel: each outage begins when one fails while the other is down, 2·U·ω.
+    // In parallel, an outage begins when one fails while the other is down, at rate 2·U·ω.
     let result = evaluate(&diagram("1 of 2 a mtbf 999h mttr 1h"), CommonCause::NONE).expect("small");
     assert_close(result.outages_per_year(Tick::HOUR), 2.0 * 0.001 * 8.765_82, 1e-12);
 }
@@ -230,7 +232,7 @@ fn too_much_sharing_is_refused_in_words() {
     assert!(error.to_string().starts_with("too many components are shared for an exact result: use fewer"));
 }
 
-/// The instances' ids and their availability in thousandths.
+/// Returns each instance's id and its availability in thousandths.
 fn thousandths(diagram: &Diagram) -> Vec<(String, u128)> {
     let in_thousandths = |spec: &Spec| match spec {
         Spec::Percent { up, .. } => u128::from(up.digits()) * 10 / up.unit(),
@@ -240,7 +242,7 @@ fn thousandths(diagram: &Diagram) -> Vec<(String, u128)> {
     instances.map(|one| (one.id, in_thousandths(diagram.spec(&one.name).expect("a value")))).collect()
 }
 
-/// The system's chance by adding up all states of up to ten instances in exact integers.
+/// Computes the system's availability by summing over all states of up to ten instances, in exact integers.
 fn by_enumeration(diagram: &Diagram) -> Chance {
     let instances = thousandths(diagram);
     let (mut up, mut down) = (0u128, 0u128);
@@ -262,7 +264,7 @@ fn by_enumeration(diagram: &Diagram) -> Chance {
     Chance { up: up as f64 / all, down: down as f64 / all }
 }
 
-/// A diagram as a function in `biodivine-lib-bdd`, an independent implementation.
+/// An independent evaluator built on `biodivine-lib-bdd`.
 struct Oracle {
     variables: BddVariableSet,
     by_id: BTreeMap<String, BddVariable>,
@@ -325,7 +327,7 @@ impl Oracle {
     }
 }
 
-/// The same diagram with one component's value replaced.
+/// Returns the diagram with one component's specification replaced.
 fn with_spec(diagram: &Diagram, component: &str, spec: Spec) -> Diagram {
     let mut specs = diagram.specs().clone();
     specs.insert(name(component), spec);
@@ -376,8 +378,8 @@ proptest! {
         let names = diagram.names();
         let component = &names[which % names.len()];
         let cause = CommonCause::new(Decimal::from(beta)).expect("a share");
-        // The geometric mean of a group makes siblings suffer less from a better member, so this holds with a cause
-        // too.
+        // This also holds with a common cause: improving one member lowers the group's geometric mean, which helps the
+        // others.
         let at = |percent: u32| {
             let changed = with_spec(&diagram, component.as_str(), Spec::percent(percent.into()).expect("a share"));
             evaluate(&changed, cause).expect("small").system.down

@@ -1,9 +1,9 @@
-//! The checks against other people's checkers and against systems whose behaviour is known.
+//! Differential tests of the consistency checks, against independent checkers and against systems with known behaviour.
 //!
-//! Histories are made by clients that take turns with one copy: each operation takes effect when it begins or when it
-//! ends, and an answer may be replaced by another one. So a good part of them is linearizable and a good part is not.
-//! `stateright` judges all kinds of operations, `todc-utils` reads and writes that end; a write without an answer is
-//! given to the latter as one that ends last, or left out, in all combinations.
+//! Histories come from clients that share one register. Each operation takes effect at its invocation or its response,
+//! and some responses are corrupted, so both linearizable and non-linearizable histories are common. `stateright`
+//! checks all kinds of operation. `todc-utils` handles only completed reads and writes, so each indeterminate write is
+//! given to it either as completing last or not at all, in every combination.
 
 use std::cell::Cell;
 
@@ -22,28 +22,27 @@ use stateright::semantics::{ConsistencyTester, LinearizabilityTester, Sequential
 use todc_utils::specifications::Specification;
 use todc_utils::{Action as Call, History, WGLChecker};
 
-/// What clients may do.
+/// Options of the history generator.
 #[derive(Clone, Copy)]
 struct Habits {
-    /// Whether they add and withdraw too.
+    /// Whether clients also add, increment and withdraw.
     builds: bool,
-    /// Whether clients remember what they have seen, and whether writes say what they found.
+    /// Whether writes record their causal dependencies, and whether overwrites return the previous value.
     remembers: bool,
     tells: bool,
-    /// Whether each write has a value of its own.
+    /// Whether each write has a unique value.
     is_unique: bool,
-    /// Whether operations may fail, and in how many of 16 answers something wrong is said.
+    /// Whether operations may fail. `n_wrong` is the number of responses in 16 that are corrupted.
     fails: bool,
     n_wrong: u8,
-    /// How many clients there are.
     n_clients: u8,
 }
 
-/// The register, as everybody would write it.
+/// The sequential specification of a register.
 #[derive(Clone, Debug, PartialEq)]
 struct Copy(Option<Value>);
 
-/// What the register says.
+/// The register's response.
 #[derive(Clone, Debug, PartialEq)]
 enum Told {
     Nothing,
@@ -89,7 +88,7 @@ impl SequentialSpec for Copy {
     }
 }
 
-/// A register for the checker that knows reads and writes only; a read holds what it returned.
+/// A read/write register specification for `todc-utils`. A read carries the value that it returned.
 struct Plain;
 
 #[derive(Clone, Debug)]
@@ -115,24 +114,24 @@ impl Specification for Plain {
     }
 }
 
-/// Clients that take turns with one copy, as a tape of choices tells them.
+/// Generates a history from a tape of random bytes.
 struct Play<'a> {
     tape: std::slice::Iter<'a, u8>,
     habits: Habits,
     copy: Copy,
     last_write: Option<OpId>,
     history: Vec<Operation>,
-    /// What each client waits for, and what it will be told if that is settled.
+    /// Each client's pending operation, with its outcome if it has already taken effect.
     open: Vec<Option<(usize, Option<Outcome>)>>,
 }
 
 impl<'a> Play<'a> {
-    /// The history that a tape makes; some operations are still open in the end.
+    /// Generates a history in which some operations may still be pending.
     fn history(tape: &'a [u8], habits: Habits) -> Vec<Operation> {
         Play::of(tape, habits).0.history
     }
 
-    /// The same, but all operations end; and what the copy holds then.
+    /// Generates a history in which all operations complete, and returns the register's final value.
     fn whole(tape: &'a [u8], habits: Habits) -> (Vec<Operation>, Option<Seen>) {
         let (mut play, now) = Play::of(tape, habits);
         for client in 0..play.open.len() {
@@ -144,7 +143,7 @@ impl<'a> Play<'a> {
         (play.history, held)
     }
 
-    /// Plays a tape to its end; each turn takes a millisecond.
+    /// Consumes the whole tape. Each event takes 1 ms.
     fn of(tape: &'a [u8], habits: Habits) -> (Play<'a>, Tick) {
         let open = vec![None; usize::from(habits.n_clients)];
         let mut play =
@@ -203,7 +202,7 @@ impl<'a> Play<'a> {
         }
     }
 
-    /// The operation takes effect; says what its client is to be told.
+    /// Applies an operation to the register and returns its outcome.
     fn settle(&mut self, place: usize) -> Outcome {
         let operation = &self.history[place];
         let (id, action) = (operation.id, operation.action.clone());
@@ -216,7 +215,7 @@ impl<'a> Play<'a> {
         if matches!(reply, Told::Declined(_)) { Outcome::Declined(seen) } else { Outcome::Done(seen) }
     }
 
-    /// What the copy holds.
+    /// Returns the register's value.
     fn seen(&self) -> Vec<Seen> {
         match (self.copy.0.clone(), self.last_write) {
             (Some(value), Some(write)) => vec![Seen { value, write }],
@@ -241,7 +240,7 @@ impl<'a> Play<'a> {
         (self.history[place].returned, self.history[place].outcome) = (Some(now), outcome);
     }
 
-    /// Something else that was written, or nothing.
+    /// Returns a random value that was written, or nothing.
     fn wrong(&mut self, seen: Vec<Seen>) -> Vec<Seen> {
         let choice = usize::from(self.draw());
         let numbers = |write: &Operation| match &write.action {
@@ -265,7 +264,7 @@ fn value(seen: &[Seen]) -> Option<Value> {
     seen.first().map(|seen| seen.value.clone())
 }
 
-/// What the client was told, if it was answered.
+/// Returns the operation's response, if it had a definite one.
 fn reply_of(operation: &Operation) -> Option<Told> {
     match &operation.outcome {
         Outcome::Done(_) if matches!(operation.action, Command::Write(_)) => Some(Told::Nothing),
@@ -275,7 +274,7 @@ fn reply_of(operation: &Operation) -> Option<Told> {
     }
 }
 
-/// The verdict of `stateright`. A client that gives up goes on as a new thread.
+/// Returns `stateright`'s verdict. After an indeterminate operation, the client continues as a new thread.
 fn by_stateright(history: &[Operation]) -> bool {
     let mut tester = LinearizabilityTester::new(Copy(None));
     let mut ends: Vec<(Tick, bool, usize)> = Vec::new();
@@ -303,7 +302,7 @@ fn by_stateright(history: &[Operation]) -> bool {
     tester.is_consistent()
 }
 
-/// The verdict of `todc-utils`, on reads and writes.
+/// Returns `todc-utils`' verdict on a history of reads and writes.
 fn by_todc(history: &[Operation]) -> bool {
     let is_loose = |operation: &Operation| {
         reply_of(operation).is_none() && operation.action.is_write() && operation.outcome.may_have_effect()
@@ -331,8 +330,7 @@ fn by_todc(history: &[Operation]) -> bool {
     })
 }
 
-/// Whether operations in this order are what one copy would tell, and none stands before one that was over when it
-/// began.
+/// Returns whether `order` satisfies the sequential specification and respects real-time order.
 fn is_legal(history: &[Operation], order: &[OpId]) -> bool {
     let mut copy = Copy(None);
     let all: Vec<&Operation> = order.iter().map(|id| &history[id.0 as usize]).collect();
@@ -346,7 +344,7 @@ fn is_legal(history: &[Operation], order: &[OpId]) -> bool {
     })
 }
 
-/// Judges a history by all checkers, and what our search says about it.
+/// Asserts that all checkers agree and that our linearization or explanation is valid. Returns the verdict.
 fn compare(history: &[Operation], habits: Habits) -> Result<bool, TestCaseError> {
     let past = Past::of(history);
     let expect = by_stateright(history);
@@ -370,8 +368,8 @@ fn compare(history: &[Operation], habits: Habits) -> Result<bool, TestCaseError>
     Ok(expect)
 }
 
-/// Whether the explanation is true: the beginning is an order, what follows does not fit, and the witnesses alone
-/// break the promise.
+/// Asserts that an explanation is correct: its prefix is legal, the stuck operation does not fit, and the witnesses
+/// alone violate linearizability.
 fn explained(
     history: &[Operation],
     why: &Explanation,
@@ -392,7 +390,7 @@ fn explained(
     Ok(())
 }
 
-/// Runs histories of clients with these habits, of which at least a tenth are to be true and a tenth false.
+/// Runs `check` on random histories, and asserts that at least a tenth return each verdict.
 fn run(n_cases: u32, n_turns: usize, habits: Habits, check: impl Fn(&[Operation]) -> Result<bool, TestCaseError>) {
     let counts = [Cell::new(0), Cell::new(0)];
     let mut runner = TestRunner::new(Config { cases: n_cases, failure_persistence: None, ..Config::default() });
@@ -431,7 +429,7 @@ fn additions_and_withdrawals_are_judged_as_another_checker_judges_them() {
     run(4_000, 50, builds, |history| compare(history, builds));
 }
 
-/// The verdicts of the checks that read the history only.
+/// Returns the verdicts of the stale-read and session checks.
 fn session_verdicts(past: &Past<'_>) -> [Verdict; 3] {
     [stale_read::judge(past), read_your_writes::judge(past), monotonic_reads::judge(past)]
 }
@@ -450,14 +448,14 @@ fn a_linearizable_history_keeps_the_weaker_promises_too() {
     });
 }
 
-/// Three replicas that hold what one copy holds.
+/// Returns three live replicas that all store this value.
 fn holdings(held: Option<Seen>) -> Vec<(Vec<Holding>, bool)> {
     let key = word("x");
     let holding = held.map(|Seen { value, write }| Holding { key, value, write, about: String::new(), is_hint: false });
     vec![(holding.into_iter().collect(), true); 3]
 }
 
-/// Every verdict but availability, which is not about values.
+/// Returns the verdicts of the checks that concern values, which excludes availability.
 fn verdicts(history: &[Operation], replicas: &[(Vec<Holding>, bool)]) -> Vec<Verdict> {
     let past = Past::of(history);
     let others = [
@@ -468,8 +466,8 @@ fn verdicts(history: &[Operation], replicas: &[(Vec<Holding>, bool)]) -> Vec<Ver
     others.into_iter().chain(session_verdicts(&past)).collect()
 }
 
-/// One client after the other, writing and reading a copy that does not take the write at `forgotten`. Returns what it
-/// holds in the end, too.
+/// Generates a sequential history on a register that ignores the write at index `forgotten`. Also returns the final
+/// value.
 fn sequential(turns: &[(u8, bool)], forgotten: usize) -> (Vec<Operation>, Option<Seen>) {
     let mut held: Option<Seen> = None;
     let mut history: Vec<Operation> = Vec::new();

@@ -1,4 +1,5 @@
-//! The promises of [`faultline_model::parity`], natively; the app's browser tests check the same tables.
+//! Checks the golden fingerprints of [`faultline_model::compat`] natively. The app's browser tests check the same
+//! tables.
 
 use faultline_model::block_diagram::{COMPONENTS_MAX, Diagram};
 use faultline_model::compat::{CHANGES, VERSION};

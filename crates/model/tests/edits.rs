@@ -1,12 +1,12 @@
-//! Edits: what each does, what it selects then, what it refuses with which words, and that the tree stays in normal
-//! form.
+//! Tests of block diagram edits: their result, the selection afterwards, their error messages, and that the tree stays
+//! in normal form.
 
 use faultline_model::block_diagram::{Block, BlockKind, BlockPath, Diagram, Edit, Part, Toward};
 use proptest::prelude::*;
 
 use crate::common::{self, name};
 
-/// The text after an edit and, after ` @ `, the selected block; or the reason of the refusal.
+/// Asserts an edit's result (the diagram, then ` @ ` and the selected block) or its error message.
 fn check(before: &str, edit: Edit, expect: &str) {
     let diagram: Diagram = before.parse().expect(before);
     let got = match diagram.apply(&edit) {
@@ -176,7 +176,7 @@ fn blocks_stand_in_reading_order() {
     );
 }
 
-/// Any edit; its path may lead nowhere.
+/// Generates any edit, including ones with invalid paths.
 fn edits() -> impl Strategy<Value = Edit> {
     let path = || proptest::collection::vec(0..4u8, 0..4).prop_map(BlockPath);
     let names = || proptest::sample::select(&["a", "b", "c", "d", "a-1", "new"][..]).prop_map(name);
@@ -202,7 +202,7 @@ fn edits() -> impl Strategy<Value = Edit> {
     ]
 }
 
-/// Whether no group could be written more simply.
+/// Returns whether the block is in normal form, so that no group could be written more simply.
 fn is_normal(block: &Block) -> bool {
     let kind = block.kind();
     let is_flat = |flat: BlockKind| kind != flat || block.children().iter().all(|child| child.kind() != flat);

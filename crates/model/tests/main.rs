@@ -1,5 +1,5 @@
-//! The tests of the model from outside, as one program: the simulator is generic, and each program of its own would
-//! compile it again for every protocol. `cargo test -p faultline-model --test model raft` runs those of one file.
+//! The model's integration tests, built as one binary because each separate binary would monomorphise the simulator
+//! again for every protocol. `cargo test -p faultline-model --test model raft` runs one file's tests.
 
 mod availability;
 mod checks;

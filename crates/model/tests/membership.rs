@@ -1,5 +1,5 @@
-//! The membership protocol against published figures, against a script that was written from the papers alone, and
-//! against what each detector should get wrong.
+//! Tests of the membership protocol against published figures, an independent reference script written from the papers,
+//! and each detector's expected false positives.
 
 use faultline_model::job;
 use faultline_model::maths::confidence::Mean;
@@ -34,13 +34,13 @@ fn with(n: u8, detector: Detector) -> Membership {
     Membership { detector, ..Membership::new(n) }
 }
 
-/// How long after a crash it is suspected, declared, and known to all.
+/// Returns the times from a crash until it is suspected, declared and known to all.
 fn stages(protocol: &Membership, seed: u64) -> [Tick; 3] {
     let death = beliefs(protocol, seed, "9000 crash r3;21000 heal").deaths[0];
     [death.suspected, death.declared, death.known].map(|stage| stage.expect("all notice it") - death.at)
 }
 
-/// The means of three stages, against what the script found, in seconds and give or take so much.
+/// Asserts the mean of each detection time against the expected value in seconds, within a tolerance.
 fn check(runs: &[[Tick; 3]], expected: [f64; 3], tolerance: f64) {
     for (stage, expected) in expected.into_iter().enumerate() {
         let found = Mean::of(runs.iter().map(|run| run[stage].0 as f64 / 1e6)).expect("many runs");
@@ -52,7 +52,7 @@ fn check(runs: &[[Tick; 3]], expected: [f64; 3], tolerance: f64) {
 fn a_crash_is_suspected_declared_and_known_as_soon_as_the_script_says() {
     let runs: Vec<[Tick; 3]> = (0..400).map(|seed| stages(&Membership::new(10), seed)).collect();
     check(&runs, [1.85, 5.99, 6.18], 0.07);
-    // So a pause of 5.2 seconds is hardly ever taken for death, and one of 8.4 seconds nearly always.
+    // So a 5.2 s pause is rarely mistaken for a crash, and an 8.4 s pause nearly always.
     let mut declared: Vec<Tick> = runs.iter().map(|run| run[1]).collect();
     declared.sort();
     let percentiles = [declared[4], declared[395]].map(|it| it.0 as f64 / 1e6);
@@ -61,8 +61,8 @@ fn a_crash_is_suspected_declared_and_known_as_soon_as_the_script_says() {
 
 #[test]
 fn a_crash_in_a_crowd_is_suspected_as_soon_and_declared_later() {
-    // The script's figures are those of nodes that all gossip at the same moments, and that look only then whether a
-    // suspicion has lasted long enough: half an interval late on average. In memberlist a timer ends it at once.
+    // The reference script's nodes gossip in lockstep and check suspicion timeouts only then, which is half an interval
+    // late on average. memberlist uses a timer, which fires on time.
     let late = Swim::default().gossip.0 as f64 / 2e6;
     let table = [(10, [1.85, 5.99, 6.18], 0.07), (100, [2.02, 10.12, 10.82], 0.09), (1_000, [2.23, 14.3, 15.5], 0.2)];
     for (n, [suspected, declared, known], tolerance) in table {
@@ -72,7 +72,7 @@ fn a_crash_in_a_crowd_is_suspected_as_soon_and_declared_later() {
         };
         let first = mean(&|_| Tick::ZERO, 0);
         assert!((first.value - suspected).abs() < first.half + tolerance, "{n}: {first:?}");
-        // Nearly all of the luck is in the first suspicion.
+        // Nearly all of the variance is in the first suspicion.
         let [waits, apart, in_step] = [1, 2, 3].map(|stage| mean(&|run| run[0], stage).value);
         assert!((waits + late - (declared - suspected)).abs() < tolerance, "{n}: {waits}");
         assert!((in_step - (known - suspected)).abs() < tolerance, "{n}: {in_step}");
@@ -98,14 +98,15 @@ fn healthy_nodes_are_accused_as_often_as_the_closed_form_says() {
         let accusations: u32 = (0..n_runs)
             .map(|seed| Beliefs::of(&traced(&protocol, (seed, percent * 10_000), "20000 heal")).n_false_suspicions)
             .sum();
-        // 25 probes a second, for 30 seconds less the first one. Few suspects are asked by a second node meanwhile.
+        // 25 probes a second for 30 s, less the first interval. Few suspects are probed by a second node in the
+        // meantime.
         let expected = accused(Chance::from_up(f64::from(percent) / 100.0), n_helpers).up * 25.0 * 28.5 * n_runs as f64;
         let deviation = expected.sqrt();
         assert!((f64::from(accusations) - expected).abs() < 3.0 * deviation, "{n_helpers}: {accusations}, {expected}");
     }
 }
 
-/// The names of those who live and are taken for dead.
+/// Returns the ids of the live nodes that were declared dead.
 fn wronged(beliefs: &Beliefs) -> String {
     let mut names: Vec<u8> = beliefs.alarms.iter().map(|alarm| alarm.about).collect();
     names.sort();
@@ -122,7 +123,7 @@ fn a_short_pause_is_forgiven_and_a_long_one_is_not() {
         let [short, long] = [5, 9].map(|seconds| beliefs(&Membership::new(10), seed, &pause(seconds)));
         assert_eq!(wronged(&short), "", "{seed}");
         n_fatal += u32::from(wronged(&long) == "3");
-        // Who objects is taken back.
+        // A node that refutes its death is readmitted.
         let end = long.at(SECONDS(35));
         assert!(end.iter().all(|state| *state == State::Alive), "{seed}");
     }
@@ -137,7 +138,7 @@ fn slow_is_taken_for_dead_by_every_detector() {
         Detector::Accrual { phi: 8, intervals: Intervals::Normal },
     ];
     for detector in detectors {
-        // Every message to r3 takes six seconds, and heartbeats are what r3 sends.
+        // SWIM: delay the probes to r3. Heartbeats are one-way, so delay their receivers instead.
         let steps = match detector {
             Detector::Swim(_) => "5000 slow r3 6000",
             _ => "5000 slow r0 6000;5000 slow r1 6000",
@@ -155,7 +156,7 @@ fn each_half_of_a_cut_cluster_buries_the_other() {
     let is_split =
         |square: Vec<State>| (0..100).all(|cell| (square[cell] == State::Dead) == ((cell / 10 < 5) != (cell % 10 < 5)));
     assert!(is_split(at(19)));
-    // Nobody asks the dead, and the news is old: a cable that is repaired is not enough.
+    // Dead nodes are not probed and the updates have stopped spreading, so healing the network is not enough.
     assert!(is_split(at(39)));
 }
 
@@ -174,7 +175,7 @@ fn all_who_watch_all_send_six_hundred_beats_a_second() {
         let is_question = |it: &&Payload<Message>| matches!(it, Payload::Peer(Message::Ping { .. } | Message::Beat));
         trace.parcels.iter().filter(is_question).count()
     };
-    // In ten seconds.
+    // Totals over ten seconds.
     assert_eq!(sent(Detector::TimeOut(SECONDS(5))), 6_000);
     assert_eq!(sent(Detector::Swim(Swim::default())), 250);
 }
@@ -183,7 +184,7 @@ fn all_who_watch_all_send_six_hundred_beats_a_second() {
 fn a_silence_is_unusual_after_a_second_and_a_half_or_after_eighteen() {
     for (intervals, from_ms, to_ms) in [(Intervals::Normal, 1_500, 1_600), (Intervals::Exponential, 18_300, 18_500)] {
         let found = beliefs(&with(3, Detector::Accrual { phi: 8, intervals }), 1, "20000 crash r2;40000 heal");
-        // The last heartbeat came up to a second before the crash.
+        // The last heartbeat arrived up to a second before the crash.
         let silence = found.deaths[0].declared.expect("it is noticed") - found.deaths[0].at;
         assert!((from_ms - 1_000..to_ms).contains(&(silence.0 / 1_000)), "{intervals:?}: {silence:?}");
     }

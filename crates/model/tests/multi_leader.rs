@@ -1,5 +1,4 @@
-//! Multi-leader replication as its users see it: how long a write takes, which writes are lost, and where no conflict
-//! can arise.
+//! Tests of multi-leader replication as clients observe it: write latency, lost writes, and cases without conflicts.
 
 use expect_test::expect;
 use faultline_model::checks::{Past, acked_write_lost, converged};
@@ -17,14 +16,14 @@ fn run(scenario: &str) -> Left {
     cluster.ask(&setup, &Rest)
 }
 
-/// The sentences on acknowledged writes that are gone at the end.
+/// Describes the acknowledged writes that are lost at the end.
 fn lost(left: &Left) -> Vec<String> {
     let operations = left.recording.operations();
     let verdict = acked_write_lost::judge(&Past::of(operations), &left.replicas, left.recording.end());
     verdict.violations.iter().map(|violation| violation.sentence(operations)).collect()
 }
 
-/// Both sites write now and then, 100 ms apart from each other.
+/// Returns a scenario in which two sites, 100 ms apart, both write periodically.
 fn two_sites_text(conflicts: &str) -> String {
     format!(
         "multi-leader sites=2 followers=1 conflicts={conflicts}

@@ -1,4 +1,5 @@
-//! The notation: what is read and written, what is refused with which words and where, and that nothing makes it panic.
+//! Tests of the block diagram notation: parsing, formatting, error messages with their positions, and freedom from
+//! panics.
 
 use expect_test::{Expect, expect};
 use faultline_model::block_diagram::{Diagram, Spec};
@@ -6,7 +7,7 @@ use proptest::prelude::*;
 
 use crate::common;
 
-/// The canonical text of an input; where it is refused, the place and the reason.
+/// Asserts an input's canonical form, or the position and message of its error.
 fn check(input: &str, expect: Expect) {
     let text = match input.parse::<Diagram>() {
         Ok(diagram) => {
@@ -22,7 +23,7 @@ fn check(input: &str, expect: Expect) {
     expect.assert_eq(&text);
 }
 
-/// As [`check`], for texts too long to show.
+/// Like [`check`], for invalid inputs that are too long to print.
 fn check_long(input: &str, expect: Expect) {
     let error = input.parse::<Diagram>().expect_err("beyond a limit");
     expect.assert_eq(&format!("{:?}: {error}", error.at));

@@ -1,4 +1,4 @@
-//! Properties of placement: every key has one shard, loads sum up, own keys survive any text.
+//! Property tests of key placement: every key has one shard, loads add up, and key import handles any text.
 
 use std::rc::Rc;
 
@@ -14,7 +14,7 @@ use faultline_model::placement::salt::{Salting, Side, salt};
 use faultline_model::placement::strategy::{Nodes, Strategy as How, placer};
 use proptest::prelude::*;
 
-/// What is read of a text that comes in pieces of these sizes, over and over.
+/// Imports a text fed in chunks whose sizes cycle through `sizes`.
 fn read(text: &[u8], sizes: &[usize]) -> ImportedKeys {
     let mut reader = Reader::new(text.len());
     let mut rest = text;
@@ -29,7 +29,7 @@ fn read(text: &[u8], sizes: &[usize]) -> ImportedKeys {
     reader.finish()
 }
 
-/// Texts that look like tables with faults in them, so that all branches are come by.
+/// Generates CSV-like texts with errors, to cover every branch of the parser.
 fn text() -> impl Strategy<Value = Vec<u8>> {
     let part = prop_oneof![
         4 => prop::sample::select(vec!["a", "b", "key", "reads", "7", "4294967296", "größe", "名", "\u{feff}", " "])
@@ -42,10 +42,10 @@ fn text() -> impl Strategy<Value = Vec<u8>> {
     prop::collection::vec(part, 0..60).prop_map(|parts| parts.concat())
 }
 
-/// Own keys: few characters, so that they share beginnings and first parts; sorted out of order, and each once.
+/// Generates distinct, unsorted keys over a small alphabet, so that many share prefixes and first components.
 fn own_keys() -> impl Strategy<Value = Keys> {
     prop::collection::btree_set("[ab/é ]{0,12}", 0..60).prop_map(|keys| {
-        // By their length first, which is another order than that of keys.
+        // Sort by length first, which differs from key order.
         let mut keys: Vec<String> = keys.into_iter().collect();
         keys.sort_by_key(|key| (key.len(), key.clone()));
         keys.iter().map(String::as_str).collect()
@@ -64,7 +64,7 @@ fn access() -> impl Strategy<Value = Access> {
     ]
 }
 
-/// A job in pieces of these sizes.
+/// Runs a job in slices whose sizes cycle through `sizes`.
 fn in_pieces<J: Job>(mut job: J, sizes: &[u32]) -> J::Output {
     let mut sizes = sizes.iter().cycle();
     loop {
@@ -117,7 +117,8 @@ proptest! {
                 prop_assert_eq!(shard(left), shard(right));
             }
         }
-        // Adapted ranges of all keys, which fewer than 10,000 are, differ by one key at most unless shards share keys.
+        // With fewer than 10,000 keys, adapted ranges are built from all of them, so their sizes differ by at most one
+        // unless shards share keys.
         let mut n_each = vec![0; n_shards as usize];
         sorted.iter().for_each(|key| n_each[placer.shard_of(How::RangeAdapted, 0, key) as usize] += 1);
         if !sorted.is_empty() {
@@ -146,7 +147,7 @@ proptest! {
                 let who = format!("{request:?} {:?}", touched.strategy);
                 prop_assert_eq!(touched.n_returned as usize, found.len(), "{}", who);
                 prop_assert!(!touched.asked.is_empty() && touched.asked.end <= n_shards, "{}", who);
-                // Whoever has something was asked, and reads at least what goes back.
+                // Every shard with a matching key was queried, and reads at least what it returns.
                 let reads = (0..n_shards).filter(|&shard| touched.read[shard as usize] > 0);
                 prop_assert!(reads.into_iter().all(|shard| touched.asked.contains(&shard)), "{}", who);
                 for key in &found {
@@ -201,7 +202,7 @@ proptest! {
         for shard in 0..n_shards {
             prop_assert!(blocks[nodes.node_of(shard, n_shards)].contains(&shard));
         }
-        // A node has its part of the shards, to less than one.
+        // Each node's number of shards is within one of its weighted share.
         for (block, &weight) in blocks.iter().zip(nodes.weights()) {
             let (part, whole) = (u64::from(weight) * u64::from(n_shards), nodes.weight());
             prop_assert!((block.len() as u64 * whole).abs_diff(part) < whole);
@@ -233,7 +234,7 @@ proptest! {
         let text = writer.into_inner().expect("memory");
         let own = read(&text, &[7]);
 
-        // The oracle, with equal keys put together as the chapter says.
+        // The oracle, with duplicate keys merged as the importer documents.
         let mut expect: Vec<(Vec<u8>, u32, u32)> = Vec::new();
         for row in csv::Reader::from_reader(text.as_slice()).byte_records() {
             let row = row.expect("a row");
@@ -251,7 +252,8 @@ proptest! {
     }
 }
 
-/// The mean square over many placements, against (N − 1)/n: for a hash by its ranges, and for chance.
+/// Compares the mean squared coefficient of variation over many placements with (N − 1)/n, for hashed and random
+/// placement.
 #[test]
 fn hashed_and_thrown_keys_vary_as_the_closed_form_says() {
     let (n_keys, n_nodes, n_seeds) = (10_000, 10, 200);
@@ -269,7 +271,7 @@ fn hashed_and_thrown_keys_vary_as_the_closed_form_says() {
             squares += u64::from(cv_ppm(&n_each, nodes.weights())).pow(2);
         }
         let (measured, expected) = ((squares / n_seeds).isqrt(), u64::from(hashed_cv_ppm(n_keys, n_nodes)));
-        // The mean of 200 squares, each a χ² of 9 degrees over 9, scatters by √(2/9/200) or 3.3 %, its root by 1.7 %.
+        // The mean of 200 squares, each χ²(9)/9, has a relative deviation of √(2/9/200) = 3.3%, and its root 1.7%.
         assert!(measured.abs_diff(expected) * 1000 < expected * 60, "{strategy:?}: {measured} against {expected} ppm");
     }
 }

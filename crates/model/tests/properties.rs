@@ -1,4 +1,4 @@
-//! What holds in every run, whatever the protocol and whatever goes wrong.
+//! Property tests of the simulator and protocols: invariants that hold in every run, under any faults.
 
 use std::collections::BTreeMap;
 
@@ -28,14 +28,14 @@ fn part(scenario: &Chance, part: Part) -> Ran {
     cluster.ask(&setup, &part)
 }
 
-/// The scenario with something after all other steps; those last 80 ms.
+/// Returns the scenario with steps appended. Generated steps all fall within the first 80 ms.
 fn then(scenario: &Chance, steps: &[&str]) -> Chance {
     let mut longer = scenario.clone();
     longer.steps.extend(steps.iter().map(|step| (*step).to_owned()));
     longer
 }
 
-/// All that `80 ms` of faults may have broken is whole again, and the background has time to finish.
+/// Steps that heal every fault of the first 80 ms.
 const MENDED: &[&str] = &[
     "81 heal",
     "81 release",
@@ -48,7 +48,7 @@ const MENDED: &[&str] = &[
     "81 restart r6",
 ];
 
-/// The scenario mended, with so long a time for its background that it ends.
+/// Returns the scenario with all faults healed and enough settle time for background repair to finish.
 fn mended(scenario: &Chance) -> Chance {
     let mut mended = then(scenario, MENDED);
     for settle in ["settle=0", "settle=60"] {
@@ -62,7 +62,7 @@ fn rest(scenario: &Chance) -> Left {
     cluster.ask(&setup, &Rest)
 }
 
-/// How a message ended, by the events.
+/// The events of one message.
 #[derive(Debug, Default, PartialEq, Eq)]
 struct Path {
     n_sent: usize,
@@ -71,7 +71,7 @@ struct Path {
     n_held: usize,
 }
 
-/// By the numbers of the messages.
+/// Returns each message's events, indexed by message id.
 fn paths(recording: &dyn Recording) -> Vec<Path> {
     let mut paths: Vec<Path> = recording.journeys().iter().map(|_| Path::default()).collect();
     for event in recording.events() {
@@ -86,7 +86,7 @@ fn paths(recording: &dyn Recording) -> Vec<Path> {
     paths
 }
 
-/// Each message is sent once and ends once or not at all, and its journey says the same as the events.
+/// Asserts that each message is sent once and ends at most once, and that its record agrees with its events.
 fn assert_conserved(recording: &dyn Recording) {
     for (id, (path, journey)) in paths(recording).iter().zip(recording.journeys()).enumerate() {
         assert_eq!(path.n_sent, 1, "m{id}");
@@ -105,7 +105,7 @@ fn assert_conserved(recording: &dyn Recording) {
     }
 }
 
-/// One operation of each client at a time, in the order of its invocations.
+/// Asserts that each client has at most one operation in flight.
 fn assert_sessions(recording: &dyn Recording) {
     for client in 0..recording.n_clients() {
         let mut own = recording.operations().iter().filter(|operation| operation.client == client).peekable();
@@ -119,7 +119,7 @@ fn assert_sessions(recording: &dyn Recording) {
     }
 }
 
-/// While a replica is down it does nothing and gets nothing.
+/// Asserts that a crashed replica neither acts nor receives messages.
 fn assert_the_dead_rest(recording: &dyn Recording) {
     let mut is_up = vec![true; usize::from(recording.n_replicas())];
     for event in recording.events() {
@@ -135,7 +135,7 @@ fn assert_the_dead_rest(recording: &dyn Recording) {
             EventKind::Noted { replica, .. } | EventKind::Leads { replica, .. } | EventKind::Follows { replica } => {
                 Endpoint::Replica(replica)
             }
-            // A copy that a step or the link makes is nobody's action.
+            // A duplicate is made by a step or by the network, not by the sender.
             EventKind::Sent(message) if !recording.label(message).ends_with("(copy)") => {
                 recording.journey(message).from
             }
@@ -148,7 +148,7 @@ fn assert_the_dead_rest(recording: &dyn Recording) {
     }
 }
 
-/// The order in which the messages of each link arrived.
+/// Returns the delivery order on each link.
 fn arrivals(recording: &dyn Recording) -> BTreeMap<(usize, usize), Vec<MessageId>> {
     let mut arrivals: BTreeMap<_, Vec<MessageId>> = BTreeMap::new();
     for event in recording.events() {
@@ -164,7 +164,7 @@ fn events_until(recording: &dyn Recording, until: Tick) -> Vec<Event> {
     recording.events().iter().filter(|event| event.at <= until).copied().collect()
 }
 
-/// The run of a scenario whose protocol is Raft.
+/// Runs a scenario whose protocol is Raft.
 fn raft_run(scenario: &Chance) -> world::Run<Raft> {
     let (Cluster::Raft(protocol), setup) = parse(&scenario.text()) else { panic!("not Raft: {}", scenario.text()) };
     world::run(&protocol, &setup)
@@ -208,7 +208,7 @@ proptest! {
 
     #[test]
     fn a_later_step_changes_nothing_before_it(scenario in chance::any(), step in chance::step(Kind::Any)) {
-        // Both go on for as long.
+        // Make both runs last equally long.
         let scenario = then(&scenario, &["90 heal"]);
         let longer = then(&scenario, &[&step]);
         let at = parse(&longer.text()).1.steps.last().map_or(Tick::ZERO, |step| step.at);
@@ -236,7 +236,7 @@ proptest! {
         Kind::Harmless,
     )) {
         let recording = run(&then(&scenario, &["81 release"])).recording;
-        // A ping may still be on its way when everything else has ended.
+        // A ping may still be in flight when everything else has ended.
         let is_kept = |journey: &Journey| journey.fate == Fate::Delivered || journey.due > recording.end();
         assert!(recording.journeys().iter().all(is_kept));
     }
@@ -249,7 +249,7 @@ proptest! {
         let recording = run(&scenario).recording;
         let n_replicas = usize::from(recording.n_replicas());
         for ((from, to), order) in arrivals(&*recording) {
-            // Only between replicas: a client has one message under way.
+            // Only between replicas, since a client has one message in flight at a time.
             assert!(from >= n_replicas || to >= n_replicas || order.is_sorted(), "{from} > {to}: {order:?}");
         }
     }
@@ -327,7 +327,7 @@ proptest! {
     fn raft_logs_are_one_after_the_first_write_when_all_is_mended(
         scenario in chances(chance::raft(), chance::calm(), Kind::Any),
     ) {
-        // On a slower network elections may have no end, nor if all wait equally long.
+        // Elections may never finish on a slower network or without randomised timeouts.
         let network = scenario.network.replace("latency=wan", "latency=2ms..8ms");
         let protocol = scenario.protocol.replace("timeout=60", "timeout=150").replace("spread=0", "spread=150");
         let scenario = then(&mended(&Chance { protocol, network, ..scenario }), &["6000 write c0 x"]);

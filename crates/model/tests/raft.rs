@@ -1,4 +1,5 @@
-//! Raft: safe in every order of delivery, and unsafe without any one of its rules; how often, and what elections take.
+//! Tests of Raft: safety under every message ordering, data loss without each safety rule and its frequency, and
+//! election times.
 
 use faultline_model::explore::{Faults, Scope, State, explore};
 use faultline_model::job;
@@ -12,7 +13,7 @@ use faultline_model::scenario::{Action, Ask, Step, parse_steps};
 use faultline_model::tick::Tick;
 use faultline_model::world::{Run, Setup, run};
 
-/// Messages take 1 to 10 ms, as everywhere below.
+/// Returns a setup with a latency of 1 to 10 ms, which all tests here use.
 fn setup(seed: u64, n: u8, text: &str) -> Setup {
     let (steps, bad) = parse_steps(text);
     assert_eq!(bad, []);
@@ -22,10 +23,10 @@ fn setup(seed: u64, n: u8, text: &str) -> Setup {
     Setup { seed, n_replicas: n, n_clients: 3, network, patience, settle: Tick(400_000), steps, ..Setup::default() }
 }
 
-// --- Every order of delivery
+// Model checking.
 
-/// What each client asks stands on a line; timers and crashes may come at any time. The leader's heartbeats are left
-/// out: they say nothing that entries do not say.
+/// Returns whether any ordering loses an acknowledged write. `scripts` has one request per client and line. Timers and
+/// crashes may occur at any point. Periodic heartbeats are omitted, because they carry nothing that entries do not.
 fn can_lose(rules: Rules, scripts: &str, (n_timers, n_crashes, n_losses): (u8, u8, u8)) -> bool {
     let ask = |text: &str| match format!("0 {text}").parse::<Step>().map(|step| step.deed) {
         Ok(Action::Ask(ask)) => ask,
@@ -41,7 +42,7 @@ fn can_lose(rules: Rules, scripts: &str, (n_timers, n_crashes, n_losses): (u8, u
     has_lost
 }
 
-/// Whether a leader of the newest term lacks what a client was told is done: leader completeness, 5.4 of the paper.
+/// Returns whether a leader of the highest term lacks an acknowledged write, which violates Leader Completeness (§5.4).
 fn newest_leader_lacks(state: &State<Raft>) -> bool {
     let leaders = || state.replicas().filter(|replica| matches!(replica.role(), Role::Leader { .. }));
     let newest = leaders().map(|leader| leader.term()).max();
@@ -68,7 +69,7 @@ fn without_a_rule_some_order_of_delivery_loses_something() {
     assert!(can_lose(Rules::without(Rule::KeepVote), "write c0 r1 x=1", (2, 1, 0)));
 }
 
-// --- Figure 8 of the paper, on three servers
+// Figure 8 of the paper, on three servers.
 
 const FIGURE_8: &str = "0 partition r0 | r1 r2;2 write c0 r0 x=1;12 crash r0;14 heal;20 stand r1;45 partition r1 | r2;\
     50 write c1 r1 x=2;60 crash r1;65 restart r0;66 stand r0;67 stand r0;130 crash r0;135 heal;135 restart r1;\
@@ -83,24 +84,24 @@ fn a_majority_may_hold_an_entry_of_an_old_term_and_lose_it() {
     }
 }
 
-// --- A thousand runs with faults by chance
+// Randomised fault injection.
 
-/// Whether the run with that seed loses something.
+/// Returns whether the trial with this seed loses a write.
 fn loses(rules: Rules, seed: u32) -> bool {
     let setup = Setup { steps: steps(seed, 3), ..setup(seed.into(), 3, "") };
     has_lost(&run(&Raft { rules, ..Raft::new(3) }, &setup))
 }
 
-/// How many of a thousand runs lose something.
+/// Returns how many of the 1,000 trials lose a write.
 fn n_lost(rules: Rules) -> u32 {
     job::run(Trials::new(Raft { rules, ..Raft::new(3) }, setup(0, 3, ""))).len() as u32
 }
 
 #[test]
 fn each_rule_is_missed_in_as_many_runs_as_an_independent_simulation_says() {
-    // How many of 1,000 runs lose something in a simulation of its own, written from the paper. Its faults are other
-    // ones: one server at a time fails every 0.1 to 0.4 s, for 0.05 to 0.6 s. The shares depend on that, so only their
-    // size is compared: nearly all runs, most of them, a few, or none.
+    // Runs out of 1,000 that lose a write in an independent simulation written from the paper. Its fault model differs:
+    // one server at a time fails every 0.1 to 0.4 s, for 0.05 to 0.6 s. The rates depend on that, so only their
+    // magnitude is compared: nearly all runs, most, a few or none.
     let sizes = [0..=1, 20..=200, 500..=900, 980..=1_000];
     let size = |hits: u32| sizes.iter().position(|size| size.contains(&hits));
     let published = [
@@ -121,7 +122,7 @@ fn each_rule_is_missed_in_as_many_runs_as_an_independent_simulation_says() {
 
 #[test]
 fn random_runs_hardly_ever_show_what_figure_8_does() {
-    // The independent simulation found it in none of 10,000 runs, so in at most 0.04 % of them.
+    // The independent simulation found it in none of 10,000 runs, which bounds the rate at 0.04%.
     let hits = (0..10_000).filter(|seed| loses(Rules::without(Rule::OwnTerm), *seed)).count() as u32;
     let (low, _) = Share { hits, trials: 10_000 }.interval95();
     assert!(low.up <= 0.000_4, "{hits}");
@@ -144,14 +145,14 @@ fn the_trials_find_what_the_check_of_lost_writes_finds() {
     }
 }
 
-// --- Elections
+// Elections.
 
-/// How long five servers are without a leader after a crash, in milliseconds and sorted, in 500 runs.
+/// Returns the sorted leaderless times in milliseconds after a leader crash, for five servers and 500 runs.
 fn without_leader(spread_ms: u64) -> Vec<u64> {
     let timeout = (Tick(150_000), Tick((150 + spread_ms) * 1_000));
     let protocol = Raft { timeout, ..Raft::new(5) };
     let took = |seed: u64| {
-        // Somewhere between two heartbeats.
+        // Vary the crash time between two heartbeats.
         let crash = 1_000 + seed % 50;
         let run = run(&protocol, &setup(seed, 5, &format!("{crash} crash r0;{} heal", crash + 20_000)));
         reigns(&run.trace).get(1).map_or(20_000, |next| next.from.0 / 1_000 - crash)
@@ -163,9 +164,9 @@ fn without_leader(spread_ms: u64) -> Vec<u64> {
 
 #[test]
 fn a_little_chance_in_the_time_outs_ends_elections_soon() {
-    // The median and the longest of 500 runs of an independent simulation, in ms. Elections end in rounds, and
-    // the first of them lies between two, so ranks are compared: with one distribution, two medians are nearly always
-    // (in 99.7 %) less than 48 ranks apart, and less than ten of our runs take longer than all of those (in 99.9 %).
+    // The median and maximum of 500 runs of an independent simulation, in ms. Elections end in discrete rounds and the
+    // first median lies between two, so ranks are compared. For equal distributions, two medians are less than 48 ranks
+    // apart with probability 99.7%, and fewer than ten of our runs exceed the other maximum with probability 99.9%.
     for (spread, median, longest) in [(5, 588, 5_800), (50, 155, 807), (150, 168, 410)] {
         let all = without_leader(spread);
         let sooner = all.partition_point(|took| *took < median);
@@ -174,14 +175,14 @@ fn a_little_chance_in_the_time_outs_ends_elections_soon() {
         let longer = 500 - all.partition_point(|took| *took <= longest);
         assert!(longer < 10, "{spread}: {longer} of 500, {:?}", all[499]);
     }
-    // Without any, the same servers stand together again and again: more than the 4.2 s found there, and some for more
-    // than 20 s.
+    // Without randomisation, split votes repeat: the median exceeds the 4.2 s found there, and some runs take over 20
+    // s.
     let all = without_leader(0);
     assert!(all[250] > 4_200 && all[499] >= 20_000, "{:?}", all[250]);
 }
 
-/// What happens in ten seconds if r0 and r2 cannot hear each other, in 100 runs: the elections in a run, and of a
-/// hundred writes those that are not answered before the next one is due.
+/// Simulates 100 runs of ten seconds in which the link between r0 and r2 is down. Returns the elections per run and the
+/// percentage of writes not answered before the next one is due.
 fn one_broken_cable(protocol: Raft) -> (f64, f64) {
     let (mut n_elections, mut n_writes, mut n_failed) = (0, 0, 0);
     for seed in 0..100 {
@@ -197,10 +198,11 @@ fn one_broken_cable(protocol: Raft) -> (f64, f64) {
 #[test]
 fn one_broken_cable_deposes_the_leader_unless_servers_ask_first() {
     let never = Raft { bystander: Some(1), ..Raft::new(3) };
-    // An independent simulation has 22.7 elections in ten seconds if the middle server never stands, and 56.6 % of the
-    // writes fail. If it may stand, 7.4 % fail there and fewer here, because of the wait for a leader. In the paper it
-    // begins anew only when a server votes or hears the leader of its term. If it also began anew with each newer term
-    // and each message of an old leader, the middle server would stand later, and 7.8 % would fail here.
+    // An independent simulation has 22.7 elections in ten seconds if the middle server never campaigns, and 56.6% of
+    // writes fail. If it may campaign, 7.4% fail there and fewer here, because of when the election timer is reset. As
+    // in the paper, it is reset only on granting a vote or hearing from the current leader. If it were also reset on
+    // every newer term and every message from an old leader, the middle server would campaign later and 7.8% would fail
+    // here.
     let (n_elections, failed) = one_broken_cable(never);
     assert!((n_elections - 22.7).abs() < 1.5 && (failed - 56.6).abs() < 3.0, "{n_elections}, {failed} %");
     let (n_elections, failed) = one_broken_cable(Raft::new(3));

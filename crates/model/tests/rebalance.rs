@@ -1,4 +1,4 @@
-//! What must hold for every scheme and every change, and stories of what each scheme moves.
+//! Tests of rebalancing: snapshots of what each scheme moves, and invariants for every scheme and change.
 
 use expect_test::{Expect, expect};
 use faultline_model::job::{self, Job};
@@ -23,7 +23,7 @@ fn outcome(setup: &Setup) -> RebalanceOutcome {
     job::run(plan(setup).expect("a plan"))
 }
 
-/// Each state's loads, and what moved between two, as text.
+/// Asserts the loads of each state and the movement between consecutive states.
 fn check(scheme: &str, changes: &str, expect: Expect) {
     let outcome = outcome(&setup(scheme, changes));
     let mut text = String::new();
@@ -103,10 +103,10 @@ fn dynamic_shards_follow_the_data_and_the_nodes() {
     setup.key_bytes = 10_000;
     let outcome = outcome(&setup);
     let n_shards: Vec<u32> = outcome.states.iter().map(|state| state.n_shards).collect();
-    // A shard holds 100 keys; two neighbours are merged that have 50 together.
+    // A shard holds 100 keys, and two neighbours merge when they have 50 between them.
     assert!((4..=8).contains(&n_shards[0]) && (32..=60).contains(&n_shards[1]), "{n_shards:?}");
     assert!(n_shards[2] == n_shards[1] && n_shards[3] < n_shards[2] / 2, "{n_shards:?}");
-    // Evening out goes on among the old ones, but what it moves there is little.
+    // Balancing also moves keys between the old nodes, but only a few.
     let stage = &outcome.stages[1];
     assert!(stage.flows[0].to == 4 && stage.n_between_old * 10 < stage.n_moved, "{}", stage.n_between_old);
 }
@@ -192,7 +192,7 @@ fn the_last_copy_comes_from_a_back_up() {
 fn a_move_takes_as_long_as_the_busiest_link() {
     let outcome = outcome(&Setup { key_bytes: 1_000_000, mbit_per_s: 100, ..setup("ring 100", "add") });
     let stage = &outcome.stages[0];
-    // The new node receives all that moves, a megabyte each, at 12.5 of them a second.
+    // The new node receives every moved key: 1 MB each at 12.5 MB/s.
     assert_eq!(stage.busiest, Some((4, false)));
     assert_eq!(stage.duration.0, u64::from(stage.n_moved) * 80_000);
 }
@@ -210,7 +210,7 @@ fn schemes_are_compared_on_the_same_changes_and_who_cannot_do_them_says_why() {
     }
 }
 
-// --- What always holds
+// Invariants.
 
 const SEVERAL: [&str; 9] =
     ["mod", "fixed 7", "fixed 256", "dynamic 1", "per-node 3", "ring 1", "ring 40", "rendezvous", "jump"];
@@ -242,7 +242,7 @@ fn any_setup() -> impl Strategy<Value = Setup> {
     )
 }
 
-/// Without the changes that are impossible.
+/// Removes the changes that make the plan impossible.
 fn possible(mut setup: Setup) -> Setup {
     while let Err(fault) = plan(&setup) {
         setup.changes.remove(fault.at.expect("the start is possible"));
@@ -306,7 +306,7 @@ proptest! {
     fn consistent_schemes_move_only_to_who_comes_and_from_who_goes(setup in any_setup()) {
         prop_assume!(!matches!(setup.scheme, Scheme::Dynamic { .. } | Scheme::ModN));
         for stage in outcome(&setup).stages {
-            // Quotas are rounded, and with weights a node that stays may lose its odd shard to another.
+            // Quotas are rounded, so with weights a remaining node may lose its odd shard to another.
             if matches!(setup.scheme, Scheme::Fixed { .. }) && stage.loads.iter().any(|load| load.node.weight != 1) {
                 break;
             }

@@ -1,4 +1,5 @@
-//! Simulated years: that they repeat, agree with the closed form, and disturb each other in nothing.
+//! Tests of the Monte Carlo outage simulation: determinism, agreement with the closed form, and independence of
+//! components' RNG streams.
 
 use expect_test::{Expect, expect};
 use faultline_model::block_diagram::Diagram;
@@ -23,7 +24,7 @@ fn beta(percent: u32) -> CommonCause {
     CommonCause::new(percent.into()).expect("a share")
 }
 
-/// The first year as lines: who was down from when (day and hour) and for how long.
+/// Describes the first simulated year: each outage's start (day and hour) and duration.
 fn story(simulation: &Simulation) -> String {
     let line = |bars: &Bars| {
         let id = if bars.id.is_empty() { "system" } else { &bars.id };
@@ -157,14 +158,14 @@ fn the_interval_covers_the_closed_form_about_as_often_as_it_says() {
             simulation.interval.contains(closed).expect("thirty years with outages")
         };
         let n_covered = (0..n_seeds).filter(|&seed| covers(seed)).count();
-        // 95 % of 400 is 380 with a standard deviation of 4.4; three of them either way, and some for skew.
+        // 95% of 400 is 380, with a standard deviation of 4.4. Allow three either way, plus a margin for skew.
         assert!((362..=394).contains(&n_covered), "{text}: {n_covered} of {n_seeds}");
     }
 }
 
 #[test]
 fn years_start_in_the_steady_state() {
-    // Repairs of months: were the start always up, the mean would be far too good.
+    // With repairs that take months, always starting in the up state would bias the mean badly.
     let simulation = run("a 50% mttr 100d", Settings::new(11));
     let down = simulation.mean().down;
     assert!((down - 0.5).abs() < 0.05, "{down}");
@@ -181,7 +182,7 @@ fn outages_come_as_often_as_the_closed_form_says() {
         let default_mttr = Tick(24 * Tick::HOUR.0);
         let simulation = run(text, Settings { default_mttr, common_cause: cause, ..Settings::new(9) });
         let seen = simulation.outages_per_year();
-        // Counts scatter by about their square root.
+        // A count's standard deviation is about its square root.
         let sigma = (closed / f64::from(simulation.n_years())).sqrt();
         assert!((seen - closed).abs() < 4.0 * sigma, "{text}: {seen} against {closed} ± {sigma}");
     }

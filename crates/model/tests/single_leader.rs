@@ -1,4 +1,5 @@
-//! Single-leader replication: what each setting promises whatever goes wrong, and what no setting without it keeps.
+//! Tests of single-leader replication: the guarantees that each setting provides under any faults, and their violation
+//! without it.
 
 use faultline_model::checks::{Past, Verdict, consistent_prefix, monotonic_reads, read_your_writes};
 use faultline_model::explore::{Explored, Faults, Scope, State, explore};
@@ -16,7 +17,7 @@ use crate::support::chance::{self, Chance, Kind, chances};
 use crate::support::linear::is_linearizable;
 use crate::support::{Cluster, parse};
 
-/// What mends everything, after all other steps.
+/// Steps that heal every fault, after all generated steps.
 const MENDED: &[&str] = &[
     "81 heal",
     "81 release",
@@ -39,7 +40,7 @@ fn ran(scenario: &Chance) -> Run<SingleLeader> {
     }
 }
 
-/// A protocol of the words that are always there and some that vary.
+/// Generates protocol lines with the `fixed` options and random values for the rest.
 fn protocol(fixed: &'static str, acks: fn(u8) -> u8) -> BoxedStrategy<String> {
     let words = |words: &'static [&'static str]| select(words);
     let parts = (2u8..=5, words(&["0ms", "10ms", "1ms..30ms"]), words(&["0", "2"]), words(&["0", "15"]));
@@ -50,7 +51,7 @@ fn protocol(fixed: &'static str, acks: fn(u8) -> u8) -> BoxedStrategy<String> {
     parts.prop_map(join).boxed()
 }
 
-/// A network whose messages arrive well within the time-out of 60 ms, and which loses none by chance.
+/// Generates lossless networks whose latency is well below the 60 ms timeout.
 fn quick() -> BoxedStrategy<String> {
     let parts = (select(&["0ms", "1ms", "2ms..8ms"][..]), select(&["0", "20"][..]), 0u64..1000);
     parts
@@ -60,7 +61,7 @@ fn quick() -> BoxedStrategy<String> {
         .boxed()
 }
 
-/// As many acknowledgements as it takes for every majority to have a member that holds the write.
+/// Returns the number of follower acknowledgements with which every majority includes a replica that has the write.
 fn enough_acks(n: u8) -> u8 {
     n - (n / 2 + 1)
 }
@@ -72,7 +73,7 @@ fn no_acks(_: u8) -> u8 {
 const SAFE: &str = "failover=on majority=on fencing=on timeout=60";
 const ALONE: &str = "failover=off";
 
-/// Its log, from entry 1.
+/// Returns a replica's log entries.
 fn log(replica: &Replica) -> Vec<&Entry> {
     replica.entries().map(|(entry, _)| entry).collect()
 }
@@ -81,12 +82,12 @@ fn is_in(log: &[&Entry], operation: &Operation) -> bool {
     log.iter().any(|entry| entry.op == operation.id)
 }
 
-/// The writes that their clients were told are done.
+/// Returns the acknowledged writes.
 fn acked(operations: &[Operation]) -> impl Iterator<Item = &Operation> {
     operations.iter().filter(|operation| operation.action.is_write() && operation.outcome.is_answer())
 }
 
-/// No log has an operation twice.
+/// Asserts that no log contains an operation twice.
 fn assert_at_most_once(replicas: &[(Replica, bool)]) {
     for (replica, _) in replicas {
         let log = log(replica);
@@ -106,8 +107,8 @@ fn story(recording: &dyn faultline_model::trace::Recording) -> String {
     recording.story()
 }
 
-/// The steps without what is read elsewhere than at a client's own replica: where a step names another one, and what an
-/// addition finds at the leader.
+/// Removes the steps that read anywhere but at a client's own replica: reads that name a replica, and updates, which
+/// read at the leader.
 fn at_their_own_replicas(mut scenario: Chance) -> Chance {
     let reads_elsewhere = |step: &String| {
         let builds = ["add", "withdraw", "increment"].iter().any(|verb| step.contains(verb));
@@ -118,7 +119,7 @@ fn at_their_own_replicas(mut scenario: Chance) -> Chance {
     scenario
 }
 
-/// Clients that read and write two keys all the time, each at its own replica.
+/// Generates many reads and writes of two keys, each at the client's own replica.
 fn chatter() -> impl Strategy<Value = Vec<String>> {
     let turn = (0u32..90, 0u8..3, select(&["read", "read", "write"][..]), select(&["x", "y"][..]));
     vec(turn.prop_map(|(at, client, verb, key)| format!("{at} {verb} c{client} {key}")), 30..60)
@@ -210,9 +211,9 @@ proptest! {
     }
 }
 
-// Every order of arrival.
+// Model checking.
 
-/// Three replicas, and what each client asks, a line each, between commas.
+/// Returns a scope of three replicas. `scripts` has one line of comma-separated requests per client.
 fn scope(scripts: &str, n_losses: u8, n_timers: u8, n_crashes: u8) -> Scope {
     let ask = |text: &str| match format!("0 {}", text.trim()).parse::<Step>().map(|step| step.deed) {
         Ok(Action::Ask(ask)) => ask,
@@ -240,7 +241,7 @@ fn explored(protocol: &SingleLeader, scope: &Scope, mut check: impl FnMut(&State
     eprintln!("{n_states} states");
 }
 
-/// No term has two leaders, and the leader of the newest term that anybody leads in has what was acknowledged.
+/// Asserts that no term has two leaders, and that the leader of the highest term has every acknowledged write.
 fn assert_led_well(state: &State<SingleLeader>) {
     let leaders: Vec<&Replica> = state.replicas().filter(|replica| replica.leads().is_some()).collect();
     for (i, one) in leaders.iter().enumerate() {

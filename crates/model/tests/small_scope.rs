@@ -1,4 +1,4 @@
-//! Small clusters in every order of arrival: what holds in all states that they can reach, and what in some does not.
+//! Model-checking tests: properties that hold in every reachable state of a small cluster, and some that do not.
 
 use std::cell::Cell;
 use std::collections::BTreeSet;
@@ -17,7 +17,7 @@ use crate::support::linear::is_linearizable;
 
 const CONSENSUS: Consensus = Consensus { timeout: Tick(50_000), retry_pause_max: Tick(10_000), n_tries_max: 9 };
 
-/// Three replicas where nothing goes wrong; what each client asks stands on a line, between commas.
+/// Returns a fault-free scope of three replicas. `scripts` has one line of comma-separated requests per client.
 fn scope(scripts: &str) -> Scope {
     let ask = |text: &str| match format!("0 {}", text.trim()).parse::<Step>().map(|step| step.deed) {
         Ok(Action::Ask(ask)) => ask,
@@ -28,12 +28,12 @@ fn scope(scripts: &str) -> Scope {
     Scope { n_replicas: 3, scripts, faults: Faults::default(), has_instant_replies: false, n_states_max: 400_000 }
 }
 
-/// The same where so much may go wrong; messages back to the sender are instant or lost, for there are enough states.
+/// Like `scope`, with a fault budget. Replies are instant or lost, to limit the number of states.
 fn faulty(scripts: &str, n_losses: u8, n_timers: u8, n_crashes: u8) -> Scope {
     Scope { faults: Faults { n_losses, n_timers, n_crashes }, has_instant_replies: true, ..scope(scripts) }
 }
 
-/// All histories that clients may have seen, explored to the end. `check` sees every state.
+/// Explores the whole scope, calling `check` on every state, and returns all distinct client histories.
 fn histories<P: Explorable>(protocol: &P, scope: &Scope, check: impl Fn(&State<P>)) -> Vec<Vec<Operation>> {
     let (mut known, mut histories) = (BTreeSet::new(), Vec::new());
     let explored = explore(protocol, scope, |state| {
@@ -46,7 +46,7 @@ fn histories<P: Explorable>(protocol: &P, scope: &Scope, check: impl Fn(&State<P
     histories
 }
 
-/// In all states of consensus: no two values under one ballot, and a history that one copy could have given.
+/// Asserts that CASPaxos is linearizable and never has two values under one ballot, in every state.
 fn check_consensus(scope: &Scope) {
     for history in histories(&CONSENSUS, scope, assert_one_value_a_ballot) {
         assert!(is_linearizable(&history), "{}", history_text(&history));
@@ -63,13 +63,13 @@ fn assert_one_value_a_ballot(state: &State<Consensus>) {
     }
 }
 
-/// Whether a history that one copy could not have given is among all that leaderless replication may give.
+/// Returns whether leaderless replication can produce a non-linearizable history.
 fn can_break(protocol: &Leaderless, scope: &Scope) -> bool {
     histories(protocol, scope, |_| {}).iter().any(|history| !is_linearizable(history))
 }
 
-/// In all states in which every update is acknowledged, all replicas hold the same, and what was acknowledged is there.
-/// Says how many such states have two values.
+/// Asserts that replicas have converged and kept all acknowledged writes whenever every update is acknowledged. Returns
+/// the number of such states with siblings.
 fn check_multi_leader(protocol: &MultiLeader, scope: &Scope) -> usize {
     let n_forked = Cell::new(0);
     histories(protocol, scope, |state| {

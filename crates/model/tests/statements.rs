@@ -1,4 +1,5 @@
-//! Replication logs: what each kind cures and what not, as stories; and what holds of every script.
+//! Tests of replication log formats (statement-based, row-based and write-ahead): snapshots of where followers diverge,
+//! and properties of every script.
 
 use std::fmt::Write;
 
@@ -12,7 +13,7 @@ const STATEMENT: LogKind = LogKind::Statement(Substitutes::Nothing);
 const CALLS: LogKind = LogKind::Statement(Substitutes::Calls);
 const CALLS_AND_IDS: LogKind = LogKind::Statement(Substitutes::CallsAndIds);
 
-/// The log, the leader's table, and where the one follower differs.
+/// Asserts the log, the leader's table and the differences on a single follower.
 fn check(script: &str, kind: LogKind, expect: Expect) {
     expect.assert_eq(&replay_text(&go(script, Setting { n_followers: 1, ..Setting::new(kind, 7) })));
 }
@@ -329,7 +330,7 @@ fn followers_are_between_one_and_five() {
     assert_eq!([n(0), n(1), n(5), n(9)], [1, 1, 5, 5]);
 }
 
-/// What a script reads as, and what of it is none.
+/// Asserts a script's canonical text and its parse errors.
 fn check_notation(text: &str, expect: Expect) {
     let (script, bad) = parse_script(text);
     let bad = bad.iter().map(|bad| format!("\n{bad}"));
@@ -400,7 +401,7 @@ fn a_script_has_a_limited_number_of_lines() {
     assert_eq!(bad[0].to_string(), "line 41: there are more than 40 lines");
 }
 
-/// A line of a random script; some are none, and left out.
+/// Generates a script line. Some are invalid in context, and the parser drops them.
 fn line() -> impl Strategy<Value = String> {
     let set = prop_oneof![
         Just("likes=likes+1"),
@@ -430,7 +431,7 @@ fn script() -> impl Strategy<Value = Script> {
     prop::collection::vec(line(), 0..20).prop_map(|lines| parse_script(&lines.join(";")).0)
 }
 
-/// The script line by line: without transactions, and without calls.
+/// Returns the script without transactions and non-deterministic calls.
 fn serial(script: &Script) -> Script {
     let text = script.to_string().replace("RANDOM()", "5").replace("NOW()", "6");
     let alone = text.split(';').map(|line| line.split_once(": ").map_or(line, |(_, statement)| statement));

@@ -1,6 +1,6 @@
-//! Golden traces: one scenario a file with its whole story, `tests/traces/<protocol>/<behaviour>.trace`.
+//! Golden trace tests. Each `tests/traces/<protocol>/<behaviour>.trace` holds a scenario and its expected event log.
 //!
-//! To add one: write the scenario into a file, name it below, run with `UPDATE_EXPECT=1`, and read what it says.
+//! To add one, write the scenario to a file, list it below, run with `UPDATE_EXPECT=1` and review the output.
 
 use std::path::PathBuf;
 
@@ -8,7 +8,7 @@ use expect_test::expect_file;
 
 use crate::support::{Story, parse};
 
-/// What parts a scenario from its story.
+/// Separates a scenario from its expected output.
 const RULE: &str = "---\n";
 
 macro_rules! traces {

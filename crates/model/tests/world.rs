@@ -1,4 +1,4 @@
-//! The world around a protocol: whom clients ask, where replicas stand, and who led when.
+//! Tests of client routing, sites and leadership intervals.
 
 use expect_test::{Expect, expect};
 use faultline_model::leadership::{Reign, reigns, without_able_leader, without_leader};
@@ -13,7 +13,7 @@ fn recording_of(text: &str) -> Box<dyn Recording> {
     cluster.ask(&setup, &Part::Whole).recording
 }
 
-/// When each operation was invoked and answered, and whom its client asked.
+/// Asserts each operation's invocation and response times and its coordinator.
 fn check_asked(text: &str, expect: Expect) {
     let recording = recording_of(text);
     let line = |operation: &faultline_model::history::Operation| {
@@ -23,7 +23,7 @@ fn check_asked(text: &str, expect: Expect) {
     expect.assert_eq(&recording.operations().iter().map(line).collect::<String>());
 }
 
-/// The reigns of a run, and how long nobody led.
+/// Asserts a run's leadership intervals and its leaderless time.
 fn check_led(text: &str, expect: Expect) {
     let recording = recording_of(text);
     let line = |Reign { replica, term, from, to }: &Reign| {
@@ -196,7 +196,7 @@ fn while_two_lead_nobody_is_missed() {
     );
 }
 
-/// How long no leader reached so many replicas, itself included, up to 100 ms.
+/// Asserts the milliseconds, out of 100, in which no leader could reach a quorum of 1, 2 and 3 replicas.
 #[track_caller]
 fn check_able(steps: &str, expect: [u64; 3]) {
     let recording = recording_of(&format!("single-leader n=3\nnetwork patience=10\n{steps}\n90 read c0 x"));
@@ -209,7 +209,7 @@ fn a_leader_is_able_while_it_reaches_as_many_as_it_needs() {
     check_able("10 crash r1", [0, 0, 90]);
     check_able("10 crash r1\n30 restart r1\n40 crash r0\n45 restart r0", [5, 5, 25]);
     check_able("10 partition r0 | r1 r2\n20 heal r0 | r1\n40 heal", [0, 10, 30]);
-    // One direction is enough for a cut, and clients do not count.
+    // A one-way partition is enough, and partitions from clients do not count.
     check_able("10 partition r1 > r0\n20 partition r0 | c0", [0, 0, 90]);
     check_able("10 crash r7\n20 partition r0 | r7", [0, 0, 0]);
 }

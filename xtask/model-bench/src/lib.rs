@@ -1,11 +1,11 @@
-//! What is measured of the model: one program for each measurement, since a wasm program without unsafe code has one
-//! function that a page can call, and that is `main`.
+//! Benchmark harness for the model. Each benchmark is a separate binary, because `main` is the only function that a
+//! wasm module can export without unsafe code.
 //!
-//! Natively a program prints how many things a call does, and how many milliseconds it takes. In wasm, which has no
-//! clock and no output of its own, the page calls `main` several times and measures. What a program does is the same
-//! in both, so the number of things that was printed natively holds in the browser.
+//! Natively, a benchmark prints the number of items per call and the milliseconds per call. Wasm has no clock or output
+//! of its own, so the page calls `main` repeatedly and times it. The work is identical, so the item count from the
+//! native run also applies in the browser.
 //!
-//! What counts is the quickest of some calls: whatever else the machine does can only make one longer.
+//! The result is the fastest of several calls, since other load on the machine can only slow a call down.
 
 use std::cell::RefCell;
 use std::hint::black_box;
@@ -15,16 +15,16 @@ use faultline_model::maths::wars::Samples;
 use faultline_model::placement::keys::Keys;
 use faultline_model::placement::ring::{Ring, equal_nodes};
 
-/// How many trials are drawn and evaluated: as many as the quorum lab has.
+/// Number of PBS trials sampled and evaluated, as in the quorum lab.
 pub const N_TRIALS: u32 = 100_000;
 
-/// Measures natively, and does it once in wasm. `call` tells how many things it did.
+/// Runs `call` once; the host page times it.
 #[cfg(target_arch = "wasm32")]
 pub fn measure(call: impl Fn() -> usize) {
     black_box(call());
 }
 
-/// Measures natively, and does it once in wasm. `call` tells how many things it did.
+/// Times `call`, which returns the number of items it processed, and prints the best result.
 #[cfg(not(target_arch = "wasm32"))]
 pub fn measure(call: impl Fn() -> usize) {
     let time = |_| {
@@ -39,19 +39,19 @@ pub fn measure(call: impl Fn() -> usize) {
     println!("things {n}\nms {}", best.as_secs_f64() * 1_000.0);
 }
 
-/// Draws the trials of `n` replicas anew; gives the number of latencies drawn.
+/// Samples fresh PBS trials for `n` replicas, and returns the number of latencies sampled.
 pub fn draw(n: u8) -> usize {
     black_box(drawn(n));
-    // There and back, of the write and of the read.
+    // Four legs per replica: the write and the read, each with its response.
     N_TRIALS as usize * usize::from(n) * 4
 }
 
-/// The ring that npm's are compared with: 100 nodes with 100 virtual nodes each.
+/// Builds the ring that is compared with the npm packages: 100 nodes with 100 virtual nodes each.
 pub fn ring(seed: u64) -> Ring {
     Ring::new(&equal_nodes(100), 100, seed)
 }
 
-/// The keys that are looked up: `user-00000000` and so on.
+/// Returns the keys to look up: `user-00000000` and so on.
 pub fn users() -> Keys {
     const N: usize = 100_000;
     let mut keys = Keys::with_capacity(N, 13);
@@ -63,7 +63,7 @@ thread_local! {
     static SAMPLES: RefCell<Option<Samples>> = const { RefCell::new(None) };
 }
 
-/// Evaluates trials that the first call draws, with majorities; gives their number.
+/// Evaluates PBS trials with majority quorums, and returns their number. The first call samples them.
 pub fn replay(n: u8) -> usize {
     SAMPLES.with_borrow_mut(|samples| {
         let samples = samples.get_or_insert_with(|| drawn(n));

@@ -1,5 +1,5 @@
-//! The protocol: whoever is asked to write keeps the write, sends it to all others, and says that it is done once one
-//! of them has it, too.
+//! The benchmark's protocol: a replica stores a write, sends it to all others, and acknowledges it once one of them has
+//! confirmed it.
 
 use std::fmt::{self, Display};
 
@@ -13,11 +13,11 @@ use faultline_model::version::VersionVector;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Copies;
 
-/// A server.
+/// A replica's state.
 #[derive(Debug, Default)]
 pub struct Server {
     held: Vec<OpId>,
-    /// Writes that nobody else has confirmed, each with its client.
+    /// Writes that no other replica has confirmed, each with its client.
     open: Vec<(OpId, u8)>,
 }
 
@@ -26,7 +26,7 @@ impl Clone for Server {
         Server { held: self.held.clone(), open: self.open.clone() }
     }
 
-    /// Keeps the room that it has, as Raft's server does.
+    /// Reuses the existing allocations, as Raft's replica does.
     fn clone_from(&mut self, other: &Server) {
         self.held.clone_from(&other.held);
         self.open.clone_from(&other.open);
@@ -55,7 +55,7 @@ impl Protocol for Copies {
         Server::default()
     }
 
-    /// All lead, so that nobody has to be elected.
+    /// Every replica is a leader, so no election is needed.
     fn on_start(&self, _: &mut Server, out: &mut Outbox<Self>) {
         out.lead(1);
     }

@@ -1,11 +1,11 @@
-//! The search for counterexamples beside stateright's, on the same small model: three servers that copy each write to
-//! all others, and up to so many requests, crashes, restarts and cuts.
+//! Benchmarks our counterexample search against stateright on the same small model: three replicas that copy each write
+//! to the others, and a bounded number of writes, crashes, restarts and partitions.
 //!
-//! Ours is given the protocol as handlers of messages, and runs them. For stateright the same is written down as plain
-//! transitions of a few bytes, as its users would. Both go breadth first on one thread, and both must try as many
-//! transitions: otherwise the models differ, and the program says so.
+//! Our search runs the protocol's message handlers. For stateright the same model is written as plain transitions on a
+//! state of a few bytes, as its users would write it. Both search breadth first on one thread, and must explore the
+//! same number of transitions; otherwise the models differ and the benchmark fails.
 //!
-//! The two take turns, and the quickest turn of each counts: whatever else the machine does can only make one longer.
+//! The two alternate, and each one's fastest round counts, since other load on the machine can only slow a round down.
 
 mod copies;
 mod transitions;
@@ -22,14 +22,14 @@ use stateright::{Checker, Model};
 use copies::Copies;
 use transitions::Transitions;
 
-/// How many steps the longest stories have.
+/// Maximum number of steps in a schedule.
 const N_STEPS: u8 = 8;
-/// How often each is measured.
+/// Number of timed rounds for each search.
 const N_TURNS: usize = 21;
 
 fn main() {
     let question = Question::new(Copies, Setup::default(), 3, Property::NoAckedWriteLost);
-    // Long stories alone. All servers are named, since stateright knows none that are alike.
+    // Use only the deep search, and disable symmetry reduction, which the stateright model does not have.
     let scope = Scope { n_steps: 0, n_long: N_STEPS, special: 0b111, ..question.scope };
     let question = Question { scope, long: Some(Long::new(Tick::MILLISECOND)), ..question };
     let depth = usize::from(N_STEPS) + 1;
@@ -43,13 +43,13 @@ fn main() {
     let (answer, checker) = turn();
     assert_eq!(answer.found, None);
     checker.assert_properties();
-    // Both count the beginning, too.
+    // Both counts include the initial state.
     let (ours, theirs) = (answer.n_runs as usize - 1, checker.state_count() - 1);
     assert_eq!(ours, theirs, "the two models differ");
     println!("transitions {ours}\nours-ms {ours_ms}\nstateright-ms {theirs_ms}");
 }
 
-/// Does the work, and keeps its milliseconds if they are the fewest so far.
+/// Runs `work`, and lowers `best_ms` if this was the fastest run so far.
 fn timed<T>(best_ms: &mut f64, work: impl FnOnce() -> T) -> T {
     let begun = Instant::now();
     let done = work();

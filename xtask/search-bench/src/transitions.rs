@@ -1,13 +1,13 @@
-//! The same as plain transitions for stateright.
+//! The benchmark's model as plain state transitions for stateright.
 
 use stateright::{Model, Property};
 
-/// As many clients as a run of ours has.
+/// Matches the number of clients in one of our runs.
 const WRITES_MAX: u8 = 9;
 
 pub struct Transitions;
 
-/// Three servers and what clients were told, a bit for each write or server.
+/// State of three replicas and the acknowledged writes, as bit masks over writes or replicas.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
     held: [u16; 3],

@@ -1,16 +1,16 @@
-//! How often there are false alarms: months in which half as many requests fail as may.
+//! False-positive rate of the alerting rules, measured over months that spend only half of the error budget.
 
 use super::{AlarmJob, PERIOD, Part, RULES, Settings};
 use crate::job::Job;
 use crate::tick::Tick;
 
-/// How many months there are.
+/// Number of simulated months.
 pub const N_MONTHS: u32 = 100;
 
-/// How often the rules are looked at: often enough for the shortest window, since a hundred months are long.
+/// Evaluation interval: the shortest window. A finer one would make a hundred months too slow.
 const SLOT: Tick = RULES[0].short;
 
-/// The months in the making. Gives the calls of each month of 30 days.
+/// A job that counts the pages in each of [`N_MONTHS`] months of 30 days that meet the SLO.
 pub struct QuietMonths {
     settings: Settings,
     n_calls: Vec<u32>,
@@ -18,7 +18,7 @@ pub struct QuietMonths {
 }
 
 impl QuietMonths {
-    /// With the traffic, the objective and the rules of these settings, and no trouble.
+    /// Uses the traffic, SLO and rules of the given settings, without their incident.
     pub fn new(of: &Settings) -> QuietMonths {
         let curve = vec![Part { from: Tick::ZERO, failing_ppm: of.allowed_ppm / 2 }];
         let settings = Settings { curve, end: PERIOD, ..of.clone() };
@@ -30,7 +30,7 @@ impl Job for QuietMonths {
     type Output = Vec<u32>;
 
     fn advance(&mut self, units: u32) -> Option<Vec<u32>> {
-        // Whoever wants all of it at once asks for more units than a month has.
+        // A caller that wants the whole result at once passes more units than a month has.
         let outcome = self.run.advance(units)?;
         self.n_calls.push(outcome.calls().len() as u32);
         if self.n_calls.len() as u32 == N_MONTHS {

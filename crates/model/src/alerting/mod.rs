@@ -1,19 +1,23 @@
-//! Alarms that follow from an objective: some requests fail, and after a while somebody is woken.
+//! SLO alerting with multiwindow, multi-burn-rate rules.
 //!
-//! If 99.9 % of the requests in 30 days must succeed, 0.1 % of them may fail. This is the error budget, and the *burn
-//! rate* says how many times faster than planned it is being spent. The three [`RULES`] are those of *The Site
-//! Reliability Workbook* (Beyer and others, 2018, table 5-8). A rule rings while its long window and its short window
-//! both burn faster than its rate. The long one keeps short spikes from waking anybody, and the short one ends the
-//! alarm soon after the errors.
+//! If 99.9 % of the requests in 30 days must succeed, 0.1 % may fail. This is the error budget, and the *burn rate* is
+//! how many times faster than planned it is being spent. The three [`RULES`] are those of *The Site Reliability
+//! Workbook* (Beyer and others, 2018, table 5-8). A rule fires while both its long and its short window exceed its burn
+//! rate. The long window keeps brief spikes from paging anyone, and the short window resets the alert soon after the
+//! errors stop.
 //!
-//! 1. Requests come evenly. Each fails by itself, with the chance that the curve of errors gives it ([`Part`]).
-//! 2. Before the run there were as many requests, and none failed.
-//! 3. The rules are looked at once in each [slot](Settings::slot), which is a second in runs of up to 12 hours.
+//! The model assumes:
 //!
-//! A run is a [`Job`](crate::job::Job) that keeps the sum of the failures for each slot, not the single requests.
-//! [`QuietMonths`] counts how often the same rules ring while the objective is kept.
+//! 1. Requests arrive at a constant rate. Each fails independently, at the current error rate ([`ErrorSegment`]).
+//! 2. Before the run, traffic was the same and no request failed.
+//! 3. Rules are evaluated once per [slot](Settings::slot), which is one second in runs of up to 12 hours.
 //!
-//! Left out: traffic that changes with the time of day, and alarms on anything but failed requests.
+//! A run is a [`Job`](crate::job::Job) that stores cumulative failures per slot, not individual requests. Each slot's
+//! failures are drawn from the exact binomial distribution with one random word, so the cost does not grow with traffic
+//! and different error curves are compared on the same random numbers. [`FalsePositiveJob`] counts how often the same
+//! rules fire in a hundred months that meet the SLO.
+//!
+//! Not modelled: daily traffic patterns, and alerts on anything but failed requests.
 
 mod false_positives;
 mod run;
@@ -25,78 +29,78 @@ use crate::tick::Tick;
 pub use false_positives::{N_MONTHS, QuietMonths};
 pub use run::{AlarmJob, AlarmOutcome, Counts, first_after};
 
-/// The objective is kept or missed over so long.
+/// The SLO period.
 pub const PERIOD: Tick = Tick(30 * Tick::DAY.0);
-/// The most slots of a run.
+/// Maximum number of slots in a run.
 const SLOTS_MAX: u64 = 43_200;
 
-/// When an alarm rings.
+/// A multiwindow burn-rate alerting rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rule {
     pub long: Tick,
     pub short: Tick,
     /// The burn rate, in tenths.
     pub rate_tenths: u32,
-    /// Whether it wakes somebody, or only writes a ticket.
+    /// Whether the alert pages someone; otherwise it opens a ticket.
     pub is_page: bool,
 }
 
-/// The rules of the workbook, the quickest first.
+/// The rules of the SRE Workbook, fastest first.
 pub const RULES: [Rule; 3] = [
     Rule { long: Tick::HOUR, short: Tick(5 * Tick::MINUTE.0), rate_tenths: 144, is_page: true },
     Rule { long: Tick(6 * Tick::HOUR.0), short: Tick(30 * Tick::MINUTE.0), rate_tenths: 60, is_page: true },
     Rule { long: Tick(3 * Tick::DAY.0), short: Tick(6 * Tick::HOUR.0), rate_tenths: 10, is_page: false },
 ];
 
-/// From a time on, so many of a million requests fail.
+/// A segment of the error curve: from `from` onwards, `failing_ppm` requests per million fail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Part {
     pub from: Tick,
     pub failing_ppm: u32,
 }
 
-/// All that a run depends on.
+/// All inputs of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
-    /// Requests an hour, at least 1.
+    /// Requests per hour, at least 1.
     pub per_hour: u32,
-    /// Of a million requests, how many may fail.
+    /// Error rate that the SLO allows, in parts per million.
     pub allowed_ppm: u32,
-    /// The curve of errors, by rising time. Nothing fails before its first part.
+    /// The error curve, sorted by time. No request fails before the first segment.
     pub curve: Vec<Part>,
-    /// Which of the [`RULES`] there are.
+    /// Whether each of the [`RULES`] is enabled.
     pub has_rule: [bool; 3],
-    /// Whether they look at their short windows, too.
+    /// Whether the rules also check their short windows.
     pub has_short: bool,
-    /// A rule does not ring until so many requests have failed in its long window.
+    /// Minimum number of failures in a rule's long window before it can fire.
     pub n_failed_min: u32,
     /// The length of the run, in whole minutes.
     pub end: Tick,
     pub seed: u64,
 }
 
-/// What the formula says of a rule.
+/// Closed-form detection time of a rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Closed {
-    /// It rings so long after the first errors.
+    /// The rule fires this long after the first errors.
     After(Tick),
-    /// The errors are too few, or over too soon.
+    /// The error rate is too low, or the errors stop too soon.
     Never,
 }
 
 impl Settings {
-    /// How often the rules are looked at.
+    /// Returns the interval between rule evaluations.
     pub fn slot(&self) -> Tick {
         Tick(self.end.0 / SLOTS_MAX).max(Tick::SECOND)
     }
 
-    /// Of a million requests at that time, how many fail.
+    /// Returns the error rate at the given time, in parts per million.
     pub fn failing_ppm(&self, at: Tick) -> u32 {
         let n_begun = self.curve.partition_point(|part| part.from <= at);
         n_begun.checked_sub(1).map_or(0, |last| self.curve[last].failing_ppm)
     }
 
-    /// From when until when more requests fail than may; with the quieter times in between.
+    /// Returns the span from the first to the last moment at which the error rate exceeds the SLO, including any gaps.
     pub fn trouble(&self) -> Option<[Tick; 2]> {
         let is_bad = |part: &Part| part.failing_ppm > self.allowed_ppm && part.from < self.end;
         let first = self.curve.iter().find(|part| is_bad(part))?;
@@ -105,14 +109,14 @@ impl Settings {
         Some([first.from, until])
     }
 
-    /// How many requests may fail in the whole [`PERIOD`], in millionths.
+    /// Returns the error budget of the whole [`PERIOD`], in millionths of a request.
     pub fn budget_millionths(&self) -> u64 {
         u64::from(self.allowed_ppm) * u64::from(self.per_hour) * (PERIOD.0 / Tick::HOUR.0)
     }
 
-    /// When a rule rings: long window × rate × allowed share / share of errors, and not before enough requests have
-    /// failed. None where there is no formula, because the share of errors changes. Errors at the end of the run go on
-    /// for ever.
+    /// Computes when a rule fires: long window × burn rate × allowed error rate / error rate, and not before enough
+    /// requests have failed. Returns `None` if the error rate is not constant, since there is then no formula. Errors
+    /// at the end of the run are assumed to continue for ever.
     pub fn closed(&self, rule: &Rule) -> Option<Closed> {
         let [from, until] = self.trouble()?;
         let ppm = self.failing_ppm(from);
@@ -134,10 +138,10 @@ impl Settings {
     }
 }
 
-/// The earlier name of [`AlarmOutcome`].
+/// Deprecated alias of [`AlertOutcome`].
 #[deprecated(note = "now `AlarmOutcome`")]
 pub type Outcome = AlarmOutcome;
 
-/// The earlier name of [`AlarmJob`].
+/// Deprecated alias of [`AlertJob`].
 #[deprecated(note = "now `AlarmJob`")]
 pub type Run = AlarmJob;

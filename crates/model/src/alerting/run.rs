@@ -1,4 +1,4 @@
-//! A run: how many requests fail in each slot, and which rules ring.
+//! Simulation of an alerting run: samples the failures in each slot and evaluates the rules.
 
 use rand_xoshiro::rand_core::Rng;
 
@@ -8,38 +8,37 @@ use crate::maths::binomial::Binomial;
 use crate::prng::{self, Fnv1a, Stream, short_name};
 use crate::tick::Tick;
 
-/// Requests and failures over time.
+/// Request and failure counts over time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Counts {
     per_hour: u32,
     slot: Tick,
-    /// How many requests have failed by the beginning, and by the end of each slot.
+    /// Cumulative failures at the start of the run and at the end of each slot.
     failed: Vec<u64>,
 }
 
-/// What a run came to.
+/// Result of an alerting run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AlarmOutcome {
     pub counts: Counts,
-    /// For each of the [`RULES`], from when until when it rang.
+    /// Firing intervals of each of the [`RULES`].
     pub rings: [Vec<[Tick; 2]>; 3],
 }
 
 impl Counts {
-    /// How many requests failed in a window that ends at a time, and how many there were. No window is longer than that
-    /// of the last rule.
+    /// Returns the failed and total requests in the window that ends at `at`. The window must be no longer than the
+    /// last rule's long window.
     pub fn within(&self, at: Tick, window: Tick) -> [u64; 2] {
         let now = self.slots_until(at);
         [self.failed_within(now, self.slots_in(window)), self.asked_within(now, self.slots_in(window))]
     }
 
-    /// All requests that have failed by a time; for services of more than a million requests an hour, see
-    /// [`Counts::n_failed`].
+    /// Returns the cumulative failures at `at`, saturating. Above a million requests an hour, use [`Counts::n_failed`].
     pub fn failed(&self, at: Tick) -> u32 {
         u32::try_from(self.n_failed(at)).unwrap_or(u32::MAX)
     }
 
-    /// All requests that have failed by a time.
+    /// Returns the cumulative failures at `at`.
     pub fn n_failed(&self, at: Tick) -> u64 {
         self.failed[self.slots_until(at)]
     }
@@ -52,13 +51,13 @@ impl Counts {
         self.slots_in(at).min(self.failed.len() - 1)
     }
 
-    /// The same as [`Counts::within`] for so many slots, without a division by their length.
+    /// Like [`Counts::within`], but in slots, which avoids a division.
     fn failed_within(&self, now: usize, length: usize) -> u64 {
         self.failed[now] - self.failed[now.saturating_sub(length)]
     }
 
     fn asked_within(&self, now: usize, length: usize) -> u64 {
-        // Counted from so long before the run that every window has its beginning.
+        // Offset the origin by the longest window, so that no window starts before zero.
         let end = RULES[2].long.0 + now as u64 * self.slot.0;
         let until = |at: u64| u64::from(self.per_hour) * (at / Tick::SECOND.0) / 3_600;
         until(end) - until(end - length as u64 * self.slot.0)
@@ -66,7 +65,7 @@ impl Counts {
 }
 
 impl AlarmOutcome {
-    /// When somebody was called, and until when the alarm rang: rules that overlap are one call.
+    /// Returns the intervals during which a paging rule fired. Overlapping intervals are merged into one page.
     pub fn calls(&self) -> Vec<[Tick; 2]> {
         let pages = RULES.iter().zip(&self.rings).filter(|(rule, _)| rule.is_page);
         let mut rings: Vec<[Tick; 2]> = pages.flat_map(|(_, rings)| rings.iter().copied()).collect();
@@ -81,7 +80,7 @@ impl AlarmOutcome {
         calls
     }
 
-    /// A short name of it all.
+    /// Returns a short hash of the outcome.
     pub fn fingerprint(&self) -> String {
         let mut hash = Fnv1a::default();
         self.counts.failed.iter().for_each(|failed| hash.word(*failed));
@@ -93,12 +92,12 @@ impl AlarmOutcome {
     }
 }
 
-/// How long after a time one of these spans begins; none if none does. One that began before counts at once.
+/// Returns the time from `at` until the next span begins: zero if one is in progress, `None` if there is none.
 pub fn first_after(spans: &[[Tick; 2]], at: Tick) -> Option<Tick> {
     spans.iter().find(|[_, until]| *until > at).map(|[from, _]| *from - at)
 }
 
-/// A run in the making. A unit is a slot.
+/// An alerting run as a resumable job. One unit of work is one slot.
 pub struct AlarmJob {
     settings: Settings,
     luck: Stream,
@@ -106,7 +105,7 @@ pub struct AlarmJob {
     /// The long and the short window of each rule, in slots.
     windows: [[usize; 2]; 3],
     outcome: AlarmOutcome,
-    /// The distributions that were used last: between two slots, the number of requests differs by one at most.
+    /// Cache of recent distributions. Two suffice because request counts of slots differ by at most one.
     known: [Option<((u32, u32), Binomial)>; 2],
 }
 
@@ -115,7 +114,7 @@ impl AlarmJob {
         AlarmJob::in_slots(settings, settings.slot())
     }
 
-    /// The same with the rules looked at less often. All their windows are whole slots.
+    /// Creates a run with a custom evaluation interval, which must divide every window.
     pub(super) fn in_slots(settings: &Settings, slot: Tick) -> AlarmJob {
         let n_slots = (settings.end.0 / slot.0) as usize;
         let mut failed = Vec::with_capacity(n_slots + 1);
@@ -133,9 +132,9 @@ impl AlarmJob {
         }
     }
 
-    /// How many requests fail in a slot that begins at a time.
+    /// Samples the number of failures in the slot that begins at `at`.
     fn fail(&mut self, at: Tick) -> u32 {
-        // A word for each slot, whatever the settings: others are compared on the same luck.
+        // Draw exactly one word per slot, so that different settings are compared on the same random numbers.
         let word = self.luck.next_u64();
         let counts = &self.outcome.counts;
         let asked = counts.asked_within(counts.failed.len(), 1) as u32;
@@ -147,14 +146,14 @@ impl AlarmJob {
         known.as_ref().map_or(0, |(_, binomial)| binomial.draw(word))
     }
 
-    /// Looks at all rules at the end of a slot.
+    /// Evaluates all rules at the end of a slot.
     fn look(&mut self, now: Tick) {
         let slot = self.outcome.counts.slot;
         for at in (0..RULES.len()).filter(|at| self.settings.has_rule[*at]) {
             if !self.rings(at) {
                 continue;
             }
-            // It rings until the next look, at least, which may lie behind the end of the run.
+            // The alert fires at least until the next evaluation, which may be after the end of the run.
             let until = now + slot;
             match self.outcome.rings[at].last_mut() {
                 Some(last) if last[1] == now => last[1] = until,
@@ -163,7 +162,7 @@ impl AlarmJob {
         }
     }
 
-    /// Whether a rule rings now.
+    /// Returns whether the rule with this index fires now.
     fn rings(&self, at: usize) -> bool {
         let (settings, counts, [long, short]) = (&self.settings, &self.outcome.counts, self.windows[at]);
         let now = counts.failed.len() - 1;

@@ -1,4 +1,4 @@
-//! The published rules, and the figures that follow from them.
+//! Tests of the SRE Workbook's rules against published and closed-form figures.
 
 use super::*;
 use crate::job::{self, Job};
@@ -6,7 +6,7 @@ use crate::maths::confidence::Mean;
 
 const MINUTE: u64 = Tick::MINUTE.0;
 
-/// A shop with 100,000 requests an hour, of which from the tenth minute on so many of a million fail.
+/// Returns settings for 100,000 requests an hour, with the given error rate from the tenth minute on.
 fn shop(failing_ppm: u32, end: Tick) -> Settings {
     Settings {
         per_hour: 100_000,
@@ -29,7 +29,7 @@ fn each_rule_spends_the_share_of_the_budget_that_the_workbook_says() {
 
 #[test]
 fn the_first_ring_comes_when_the_formula_says() {
-    // Errors in millionths, the first rule that rings, and after how long: 52 s, 8.6 min, 3.6 h and 14.4 h.
+    // Error rate in ppm, the first rule to fire, and its detection time: 52 s, 8.6 min, 3.6 h and 14.4 h.
     let table = [
         (1_000_000, 0, 51_840, 7_200),
         (100_000, 0, 518_400, 7_200),
@@ -45,7 +45,7 @@ fn the_first_ring_comes_when_the_formula_says() {
         let first = first.filter_map(|(at, (_, rings))| Some((first_after(rings, Tick(10 * MINUTE))?, at))).min();
         let (after, by) = first.expect("something rings");
         assert_eq!(by, rule, "{failing_ppm} ppm");
-        // So many failures vary by chance; four standard deviations, and the slot.
+        // Allow for sampling noise (four standard deviations) plus one slot.
         let n_failed = settings.per_hour as u64 * after.0 / Tick::HOUR.0 * u64::from(failing_ppm) / 1_000_000;
         let luck = if failing_ppm == 1_000_000 { 0 } else { 4 * after.0 / n_failed.isqrt() };
         assert!(after.0.abs_diff(formula.0) <= luck + settings.slot().0, "{failing_ppm} ppm: {after} for {formula}");
@@ -68,7 +68,7 @@ fn the_short_window_ends_the_alarm_soon_after_the_errors() {
 
 #[test]
 fn small_services_are_called_for_nothing_as_often_as_an_independent_simulation_says() {
-    // 3.6 ± 0.4, 1.7 ± 0.3 and 0 calls a month, by the rule of one hour alone.
+    // 3.6 ± 0.4, 1.7 ± 0.3 and 0 pages a month, with only the one-hour rule.
     for (per_hour, calls, half) in [(10, 3.6, 0.4), (100, 1.7, 0.3), (1_000, 0.0, 0.0)] {
         let settings = Settings { per_hour, has_rule: [true, false, false], ..shop(0, Tick::HOUR) };
         let months = job::run(QuietMonths::new(&settings));

@@ -1,99 +1,100 @@
-//! Changes of a diagram as values: each gives a new diagram in normal form, and what to select in it.
+//! Edit operations on block diagrams. Each returns a new diagram in normal form and the block to select.
 //!
-//! Pure, so that undo is keeping the old diagram, and so that a page can ask whether an edit would do before offering
-//! it.
+//! Edits are pure, so undo only has to keep the old diagram, and the UI can test whether an edit applies before
+//! offering it.
 
 use std::fmt;
 
 use super::name::NAME_CHARS_MAX;
 use super::{Block, BlockPath, Diagram, DiagramError, Name, REPLICAS_MAX, Spec, SpecError, Specs};
 
-/// A change of a diagram.
+/// An edit operation on a diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Edit {
-    /// Give a component another value.
+    /// Change a component's spec.
     SetSpec {
-        /// Which component.
+        /// The component.
         name: Name,
-        /// Its new value.
+        /// The new spec.
         spec: Spec,
     },
-    /// Give a component another name, wherever it stands.
+    /// Rename every occurrence of a component.
     Rename {
-        /// Its name until now.
+        /// The current name.
         from: Name,
         /// A name that no other component has.
         to: Name,
     },
-    /// Put another component in the place of a block, whatever that was.
+    /// Replace any block with a component.
     Replace {
-        /// Which block.
+        /// The block to replace.
         path: BlockPath,
-        /// What takes its place.
+        /// The replacement.
         with: Part,
     },
-    /// Put a component in series behind a block.
+    /// Insert a component in series after a block.
     InsertAfter {
-        /// Behind which block.
+        /// The block to insert after.
         path: BlockPath,
-        /// What to put there.
+        /// The component to insert.
         part: Part,
     },
-    /// Put a component in series before a block.
+    /// Insert a component in series before a block.
     InsertBefore {
-        /// Before which block.
+        /// The block to insert before.
         path: BlockPath,
-        /// What to put there.
+        /// The component to insert.
         part: Part,
     },
-    /// Put a component in parallel with a block; a parallel or k-of-n group gets one more member.
+    /// Add a component in parallel with a block; a parallel or k-of-n group gains a member.
     AddBeside {
-        /// Beside which block.
+        /// The block to add an alternative to.
         path: BlockPath,
-        /// What to put there.
+        /// The component to add.
         part: Part,
     },
-    /// Replicate a block, or change the numbers of replicas; `n` = 1 takes the replication away.
+    /// Replicate a block, or change its replica counts; `n` = 1 removes the replication.
     Replicate {
-        /// Which block; replicas or anything else.
+        /// The block, which may already be a replica group.
         path: BlockPath,
-        /// How many must be up, from 1 to `n`.
+        /// Number of replicas that must be up, from 1 to `n`.
         k: u8,
-        /// How many there are, at most [`REPLICAS_MAX`].
+        /// Number of replicas, at most [`REPLICAS_MAX`].
         n: u8,
     },
     /// Set how many members of a parallel or k-of-n group must be up; 1 makes it parallel.
     SetK {
-        /// Which group; also replicas.
+        /// The group, which may also be a replica group.
         path: BlockPath,
-        /// How many, from 1 to the number of members.
+        /// From 1 to the number of members.
         k: u8,
     },
-    /// Replace a group by its content: replicas by the one thing replicated, other groups by their members in line.
+    /// Replace a group with its content: a replica group with the replicated block, other groups with their members in
+    /// series.
     Unwrap {
-        /// Which group.
+        /// The group to unwrap.
         path: BlockPath,
     },
-    /// Take a block out.
+    /// Remove a block.
     Remove {
-        /// Which block.
+        /// The block to remove.
         path: BlockPath,
     },
-    /// Exchange a block with its neighbour in the same group.
+    /// Swap a block with its neighbour in the same group.
     Move {
-        /// Which block.
+        /// The block to move.
         path: BlockPath,
-        /// Which neighbour.
+        /// The direction to move in.
         toward: Toward,
     },
 }
 
-/// The component that an edit puts somewhere.
+/// The component that an edit inserts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// One that does not exist yet.
+    /// A new component.
     New(Name, Spec),
-    /// One that stands elsewhere already: the same component once more.
+    /// Another occurrence of an existing component.
     Existing(Name),
 }
 
@@ -106,7 +107,7 @@ pub enum Toward {
     End,
 }
 
-/// What an edit gives.
+/// Result of a successful edit.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Edited {
     /// The new diagram.
@@ -115,16 +116,16 @@ pub struct Edited {
     pub selection: BlockPath,
 }
 
-/// Why an edit cannot be.
+/// Reason why an edit cannot be applied.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum EditError {
     /// There is no block at the path.
     NoBlock,
-    /// There is no component of the name.
+    /// No component has this name.
     NoComponent(Name),
-    /// The name is that of another component.
+    /// Another component already has this name.
     NameTaken(Name),
-    /// The value is out of its range.
+    /// The spec is out of range.
     Spec(SpecError),
     /// The only component cannot be removed.
     LastComponent,
@@ -132,15 +133,15 @@ pub enum EditError {
     NothingToUnwrap,
     /// Only a group has a count.
     NoCount,
-    /// The block is the first, or stands alone.
+    /// The block is already first, or has no siblings.
     AlreadyFirst,
-    /// The block is the last, or stands alone.
+    /// The block is already last, or has no siblings.
     AlreadyLast,
-    /// The result would be no diagram.
+    /// The result would not be a valid diagram.
     Diagram(DiagramError),
 }
 
-/// A name that no component has: the stem, or the stem without its number and with the first free one from 2.
+/// Returns an unused name: the stem, or the stem with its trailing number replaced by the first free one from 2.
 pub(super) fn fresh_name(diagram: &Diagram, stem: &Name) -> Name {
     if diagram.spec(stem).is_none() {
         return stem.clone();
@@ -156,7 +157,7 @@ pub(super) fn fresh_name(diagram: &Diagram, stem: &Name) -> Name {
     fresh.unwrap_or_else(|| stem.clone())
 }
 
-/// A tree whose nodes can carry the selection through normalisation.
+/// A tree node that carries the selection through normalisation.
 struct Node {
     is_selected: bool,
     shape: Shape,
@@ -164,7 +165,7 @@ struct Node {
 
 enum Shape {
     Component(Name),
-    /// At least `k` of the members; series and parallel are told apart from k of n by `kind`.
+    /// A series, parallel or k-of-n group.
     Group(Kind, Vec<Node>),
     Replicas(u8, u8, Box<Node>),
 }
@@ -180,7 +181,7 @@ pub(super) fn apply(diagram: &Diagram, edit: &Edit) -> Result<Edited, EditError>
     changed(diagram, edit).map_err(|error| *error)
 }
 
-/// In a box, because each step hands the error on to the next.
+/// Result of an edit step. The error is boxed because it is propagated through every step.
 type Changed<T> = Result<T, Box<EditError>>;
 
 fn changed(diagram: &Diagram, edit: &Edit) -> Changed<Edited> {
@@ -236,7 +237,7 @@ fn rename(root: &mut Node, specs: &mut Specs, from: &Name, to: &Name) -> Changed
     Ok(())
 }
 
-/// The part as a selected leaf; a new one's value goes into the table.
+/// Returns the component as a selected leaf, adding a new component's spec to the table.
 fn new_part(specs: &mut Specs, part: &Part) -> Changed<Node> {
     let name = match part {
         Part::New(name, _) if specs.contains_key(name) => return Err(EditError::NameTaken(name.clone()).into()),
@@ -252,7 +253,7 @@ fn new_part(specs: &mut Specs, part: &Part) -> Changed<Node> {
 }
 
 fn add_beside(root: &mut Node, path: &BlockPath, part: Node) -> Changed<()> {
-    // Beside a member of a k-of-n group means one more member; beside the group itself likewise.
+    // Adding beside a k-of-n group, or beside one of its members, adds a member to that group.
     let own_is_k = matches!(root.at(path)?.shape, Shape::Group(Kind::KOfN(_), _));
     if let (false, Some((parent, i))) = (own_is_k, path.parent())
         && let Shape::Group(Kind::KOfN(_), members) = &mut root.at(&parent)?.shape
@@ -318,7 +319,7 @@ fn unwrap(root: &mut Node, path: &BlockPath) -> Changed<()> {
     }
 }
 
-/// A series gives its members to the group around it, if there is one.
+/// Splices a series' members into its parent group, if there is one.
 fn unwrap_series(root: &mut Node, path: &BlockPath, mut members: Vec<Node>) -> Changed<()> {
     let (parent, i) = path.parent().ok_or(EditError::NothingToUnwrap)?;
     let Shape::Group(_, siblings) = &mut root.at(&parent)?.shape else { return Err(EditError::NothingToUnwrap.into()) };
@@ -345,7 +346,7 @@ fn remove(root: &mut Node, path: &BlockPath) -> Changed<()> {
             }
             Ok(())
         }
-        // What is replicated goes with its replicas.
+        // Removing the replicated block removes the whole replica group.
         _ => remove(root, &parent_path),
     }
 }
@@ -366,7 +367,7 @@ fn move_block(root: &mut Node, path: &BlockPath, toward: Toward) -> Changed<()> 
     Ok(())
 }
 
-/// The block in normal form.
+/// Converts a block to normal form.
 pub(super) fn normal_form(block: Block) -> Result<Block, DiagramError> {
     Node::from_block(block).normal().map(Node::into_block)
 }
@@ -403,12 +404,12 @@ impl Node {
         Ok(node)
     }
 
-    /// The node, leaving an empty group behind that the caller fills.
+    /// Takes the node, leaving an empty group for the caller to fill.
     fn take(&mut self) -> Node {
         std::mem::replace(self, Node { is_selected: false, shape: Shape::Group(Kind::Series, Vec::new()) })
     }
 
-    /// Puts a part into a new group with this node, before or behind it.
+    /// Wraps this node and another in a new group; `toward` gives the other's position.
     fn join(&mut self, kind: Kind, part: Node, toward: Toward) {
         let node = self.take();
         let members = match toward {
@@ -433,7 +434,7 @@ impl Node {
         }
     }
 
-    /// Selects the first mention of a component.
+    /// Selects the first occurrence of a component.
     fn select_first(&mut self, wanted: &Name) -> bool {
         match &self.shape {
             Shape::Component(name) => {
@@ -444,7 +445,7 @@ impl Node {
         }
     }
 
-    /// The first selected node in reading order.
+    /// Returns the path of the first selected node in pre-order.
     fn selected_path(&self) -> Option<BlockPath> {
         if self.is_selected {
             return Some(BlockPath::default());
@@ -461,7 +462,7 @@ impl Node {
         })
     }
 
-    /// The node in normal form; the selection stays on what is left of the selected node.
+    /// Converts the node to normal form. The selection stays on whatever remains of the selected node.
     fn normal(self) -> Result<Node, DiagramError> {
         let is_selected = self.is_selected;
         let node = match self.shape {
@@ -501,7 +502,7 @@ fn normal_group(kind: Kind, members: Vec<Node>) -> Result<Node, DiagramError> {
             Shape::Group(inner, grandchildren) if inner == kind && !matches!(kind, Kind::KOfN(_)) => {
                 let first = flat.len();
                 flat.extend(grandchildren);
-                // A selected group that dissolves leaves the selection with its first member.
+                // If a selected group is flattened, its first member takes the selection.
                 if let Some(first) = flat.get_mut(first) {
                     first.is_selected |= member.is_selected;
                 }

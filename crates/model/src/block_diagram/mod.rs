@@ -1,14 +1,14 @@
-//! Reliability block diagrams: components in series, in parallel and k of n, nested, with replicas.
+//! Reliability block diagrams: nested series, parallel and k-of-n groups of components, with replicas.
 //!
-//! A [`Diagram`] is a tree of [`Block`]s and a table that says once for each component how available it is ([`Spec`]).
-//! A component that stands twice in the tree is one and the same thing: when it is down, it is down in both places.
-//! Replicas are the opposite: each is a component of its own, alike but independent.
+//! A [`Diagram`] is a tree of [`Block`]s plus a table with each component's availability ([`Spec`]). A name that
+//! appears twice in the tree is one shared component: when it is down, it is down in both places. Replicas are the
+//! opposite: identical but independent components.
 //!
-//! The same diagram is a line of text ([`notation`]), changes by pure edits ([`edit`]), and unfolds into instances and
-//! a flat structure for the maths ([`structure`]).
+//! A diagram has a one-line text form ([`notation`]), is changed by pure edits ([`edit`]), and expands into instances
+//! and a flat structure function for the maths ([`structure`]).
 //!
 //! The tree is always in normal form: no group of one, no series directly in a series, no parallel directly in a
-//! parallel, no `1 of …` group that is not a parallel, no single replica. So equal diagrams have equal texts.
+//! parallel, no `1 of …` group that is not a parallel, no single replica. Equal diagrams therefore have equal texts.
 
 pub mod edit;
 pub mod name;
@@ -26,18 +26,18 @@ pub use spec::{Spec, SpecError};
 pub use specs::Specs;
 pub use structure::{Instance, Structure};
 
-/// The greatest number of component instances, counting every replica.
+/// Maximum number of component instances, counting every replica.
 pub const COMPONENTS_MAX: u64 = 64;
-/// The greatest number of places at which components stand, counting every replica.
+/// Maximum number of component occurrences in the tree, counting every replica.
 pub const MENTIONS_MAX: u64 = 256;
-/// The greatest depth of groups within groups.
+/// Maximum nesting depth of groups.
 pub const DEPTH_MAX: usize = 16;
-/// The greatest number of replicas in one group.
+/// Maximum number of replicas in one group.
 pub const REPLICAS_MAX: u8 = 64;
-/// The greatest length of a diagram's text, in characters.
+/// Maximum length of a diagram's text, in characters.
 pub const TEXT_CHARS_MAX: usize = 4_000;
 
-/// A part of a diagram.
+/// A node of a block diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Block {
     /// One component, by its name.
@@ -59,7 +59,7 @@ pub enum Block {
         k: u8,
         /// From 2 to [`REPLICAS_MAX`].
         n: u8,
-        /// What is copied.
+        /// The replicated block.
         of: Box<Block>,
     },
 }
@@ -79,14 +79,14 @@ pub enum BlockKind {
     Replicas,
 }
 
-/// Where a block stands: the child to take at each step from the root; empty for the root itself.
+/// Path to a block: the child index at each level below the root. Empty for the root.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct BlockPath(pub Vec<u8>);
 
-/// A block with its place.
+/// A block with its path.
 #[derive(Clone, Debug)]
 pub struct BlockAt<'a> {
-    /// Where it stands; its length is the depth.
+    /// Path to the block; its length is the depth.
     pub path: BlockPath,
     /// The block.
     pub block: &'a Block,
@@ -99,16 +99,16 @@ pub struct Diagram {
     specs: Specs,
 }
 
-/// Why a tree and a table are no [`Diagram`].
+/// Error from constructing a [`Diagram`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DiagramError {
-    /// More than [`COMPONENTS_MAX`] instances; says how many.
+    /// More than [`COMPONENTS_MAX`] instances; contains the count.
     TooManyComponents(u64),
-    /// More than [`MENTIONS_MAX`] places; says how many.
+    /// More than [`MENTIONS_MAX`] occurrences; contains the count.
     TooManyMentions(u64),
     /// Groups deeper than [`DEPTH_MAX`].
     TooDeep,
-    /// A text of more than [`TEXT_CHARS_MAX`] characters; says how many.
+    /// A text of more than [`TEXT_CHARS_MAX`] characters; contains the length.
     TooLong(usize),
     /// A group without members.
     Empty,
@@ -116,20 +116,19 @@ pub enum DiagramError {
     BadK(u64, u64),
     /// More than [`REPLICAS_MAX`] replicas.
     TooManyReplicas(u64),
-    /// A name inside replicas stands also outside them or in other replicas.
+    /// A name inside a replica group also appears outside it or in another replica group.
     SharedWithReplicas(Name),
-    /// A component's value is missing.
+    /// A component has no [`Spec`].
     NoSpec(Name),
-    /// A component's value is out of range.
+    /// A component's [`Spec`] is out of range.
     Spec(Name, SpecError),
 }
 
 impl Diagram {
-    /// A diagram of a tree and its components' values; the tree is put into normal form, values of absent names are
-    /// dropped.
+    /// Creates a diagram from a tree and its components' specs. Normalises the tree and drops unused specs.
     ///
     /// # Errors
-    /// If a limit is passed, a value is missing or out of range, or a name inside replicas stands elsewhere too.
+    /// Fails if a limit is exceeded, a spec is missing or out of range, or a replicated name also appears elsewhere.
     pub fn new(root: Block, specs: impl IntoIterator<Item = (Name, Spec)>) -> Result<Diagram, DiagramError> {
         Diagram::of(root, specs.into_iter().collect())
     }
@@ -153,67 +152,67 @@ impl Diagram {
         }
     }
 
-    /// A diagram of one component.
+    /// Creates a diagram of one component.
     pub fn single(name: Name, spec: Spec) -> Result<Diagram, DiagramError> {
         Diagram::new(Block::Component(name.clone()), [(name, spec)])
     }
 
-    /// The whole as a block.
+    /// Returns the root block.
     pub fn root(&self) -> &Block {
         &self.root
     }
 
-    /// The components by name, each with its value.
+    /// Returns the spec of every component, by name.
     pub fn specs(&self) -> &Specs {
         &self.specs
     }
 
-    /// The value of one component.
+    /// Returns the spec of one component.
     pub fn spec(&self, name: &Name) -> Option<&Spec> {
         self.specs.get(name)
     }
 
-    /// The components' names in the order of first mention.
+    /// Returns the component names in order of first occurrence.
     pub fn names(&self) -> Vec<Name> {
         structure::names(&self.root)
     }
 
-    /// The block at a path, or `None` where there is none.
+    /// Returns the block at `path`, if there is one.
     pub fn block(&self, path: &BlockPath) -> Option<&Block> {
         path.0.iter().try_fold(&self.root, |block, &step| block.children().get(usize::from(step)))
     }
 
-    /// All blocks in reading order: a group before its members.
+    /// Returns all blocks in pre-order.
     pub fn blocks(&self) -> Vec<BlockAt<'_>> {
         let mut blocks = Vec::new();
         collect_blocks(&self.root, BlockPath::default(), &mut blocks);
         blocks
     }
 
-    /// A block in the notation, without values: `2 of 3 app`.
+    /// Formats a block in the text notation, without specs: `2 of 3 app`.
     pub fn describe(&self, path: &BlockPath) -> Option<String> {
         self.block(path).map(Block::to_string)
     }
 
-    /// The components one by one, replicas apart (`app#1`, `app#2`), in reading order.
+    /// Returns all component instances in pre-order, with replicas expanded (`app#1`, `app#2`).
     pub fn instances(&self) -> Vec<Instance> {
         self.structure().instances
     }
 
-    /// The diagram unfolded: instances and a flat structure over them.
+    /// Expands the diagram into instances and a flat structure over them.
     pub fn structure(&self) -> Structure {
         structure::unfold(self)
     }
 
-    /// A name that no component has yet: `stem` itself, or with the first free number from 2.
+    /// Returns an unused name: `stem` itself, or `stem` with the first free number from 2.
     pub fn fresh_name(&self, stem: &Name) -> Name {
         edit::fresh_name(self, stem)
     }
 
-    /// The diagram after an edit, and what to select then.
+    /// Applies an edit, returning the new diagram and the block to select.
     ///
     /// # Errors
-    /// Says why the edit cannot be, and what to do instead; the diagram is unchanged.
+    /// Fails if the edit is not applicable. The error's message suggests a fix.
     pub fn apply(&self, edit: &Edit) -> Result<Edited, EditError> {
         edit::apply(self, edit)
     }
@@ -227,7 +226,7 @@ fn collect_blocks<'a>(block: &'a Block, path: BlockPath, blocks: &mut Vec<BlockA
 }
 
 impl Block {
-    /// The block's kind.
+    /// Returns the block's kind.
     pub fn kind(&self) -> BlockKind {
         match self {
             Block::Component(_) => BlockKind::Component,
@@ -238,7 +237,7 @@ impl Block {
         }
     }
 
-    /// The blocks directly inside: members, or the one thing that is replicated.
+    /// Returns the direct children: a group's members, or the replicated block.
     pub fn children(&self) -> &[Block] {
         match self {
             Block::Component(_) => &[],
@@ -249,20 +248,20 @@ impl Block {
 }
 
 impl BlockPath {
-    /// The path of the `i`-th block inside.
+    /// Returns the path of the `i`-th child.
     pub fn child(&self, i: usize) -> BlockPath {
         let mut steps = self.0.clone();
         steps.push(u8::try_from(i).unwrap_or(u8::MAX));
         BlockPath(steps)
     }
 
-    /// The path of the block around, and which of its children this is; `None` for the root.
+    /// Returns the parent's path and this block's index in the parent; `None` for the root.
     pub fn parent(&self) -> Option<(BlockPath, usize)> {
         let (&last, rest) = self.0.split_last()?;
         Some((BlockPath(rest.to_vec()), usize::from(last)))
     }
 
-    /// How many groups stand around the block.
+    /// Returns the number of enclosing groups.
     pub fn depth(&self) -> usize {
         self.0.len()
     }

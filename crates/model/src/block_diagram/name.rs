@@ -1,51 +1,50 @@
-//! The names of components: `lb`, `db1`, `data.store-2`.
+//! Validated component names, such as `lb`, `db1` or `data.store-2`.
 
 use std::fmt;
 use std::str::FromStr;
 
-/// The greatest length of a name in characters.
+/// Maximum length of a name, in characters.
 pub const NAME_CHARS_MAX: usize = 24;
 
-/// The words that the notation keeps for itself, in whatever case.
+/// Keywords of the notation, matched case-insensitively.
 pub const RESERVED: [&str; 5] = ["of", "mtbf", "mttr", "down", "nines"];
 
 /// A component's name: a letter, then letters, digits, `_`, `-` and `.`, at most [`NAME_CHARS_MAX`] characters.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Name(String);
 
-/// Why a text is not a [`Name`]; each holds the text.
+/// Error from parsing a [`Name`]. Variants contain the rejected text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NameError {
-    /// It is empty.
+    /// The text is empty.
     Empty,
-    /// It does not start with a letter.
+    /// The text does not start with a letter.
     NoLetterFirst(String),
-    /// It holds a character that names do not.
+    /// The text contains a character that is not allowed.
     BadCharacter(String, char),
-    /// It is longer than [`NAME_CHARS_MAX`].
+    /// The text is longer than [`NAME_CHARS_MAX`].
     TooLong(String),
-    /// It is one of [`RESERVED`].
+    /// The text is one of [`RESERVED`].
     Reserved(String),
 }
 
 impl Name {
-    /// The name's text.
     pub fn as_str(&self) -> &str {
         &self.0
     }
 }
 
-/// Whether a name may start with the character.
+/// Returns whether a name may start with `c`.
 pub(crate) fn is_name_start(c: char) -> bool {
     c.is_alphabetic()
 }
 
-/// Whether a name may go on with the character.
+/// Returns whether `c` may follow a name's first character.
 pub(crate) fn is_name_part(c: char) -> bool {
     c.is_alphanumeric() || matches!(c, '_' | '-' | '.')
 }
 
-/// Whether the notation keeps the word for itself.
+/// Returns whether `word` is a keyword of the notation.
 pub(crate) fn is_reserved(word: &str) -> bool {
     RESERVED.iter().any(|reserved| reserved.eq_ignore_ascii_case(word))
 }

@@ -1,4 +1,5 @@
-//! The diagram as a line of text: `lb 99.99% > 2 of 3 app 99.9% > (db1 99.95% | db2 99.95%)`.
+//! Recursive-descent parser and printer for the one-line text notation of block diagrams: `lb 99.99% > 2 of 3 app
+//! 99.9% > (db1 99.95% | db2 99.95%)`.
 //!
 //! ```text
 //! parallel = series { "|" series }            at least one is up
@@ -14,10 +15,10 @@
 //! period   = "year" | "month" | "week" | "day"
 //! ```
 //!
-//! A component's value stands at one of its mentions (Display writes it at the first) and may be repeated where it is
-//! the same. Display is canonical: it parses to an equal diagram.
+//! A component's spec (`value` in the grammar) may be given at any of its occurrences, and repeated if it is the same.
+//! `Display` writes it at the first, and is canonical: its output parses to an equal diagram.
 //!
-//! Errors point at characters, not bytes, so that a page can underline them.
+//! Error spans count characters, not bytes, so that the UI can underline them.
 
 use std::fmt;
 use std::ops::Range;
@@ -30,43 +31,43 @@ use super::{
 use crate::decimal::{Decimal, DecimalError};
 use crate::tick::{DurationError, Period, Tick, parse_duration};
 
-/// What is wrong with a text, and where.
+/// A parse error with its location.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NotationError {
-    /// The characters at fault (not bytes); empty at the text's end if something is missing there.
+    /// Span of the error in characters (not bytes). Empty if something is missing at the end of the text.
     pub at: Range<usize>,
-    /// What is wrong.
+    /// The kind of error.
     pub kind: NotationErrorKind,
 }
 
 /// The kinds of [`NotationError`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NotationErrorKind {
-    /// Something else stands here than the notation allows; `found` is `None` at the end of the text.
+    /// An unexpected token.
     Expected {
-        /// What the notation allows here, with an example.
+        /// Description of what was expected, with an example.
         expected: &'static str,
-        /// What stands here.
+        /// The token found, or `None` at the end of the text.
         found: Option<String>,
     },
-    /// A name that cannot be.
+    /// An invalid name.
     Name(NameError),
-    /// A number that cannot be.
+    /// An invalid number.
     Decimal(DecimalError),
-    /// A duration that cannot be.
+    /// An invalid duration.
     Duration(DurationError),
-    /// A value out of its range.
+    /// A spec that is out of range.
     Spec(SpecError),
-    /// The component's value was given before and was another; holds that.
+    /// The component already has a different spec; contains the earlier one.
     OtherSpec(Name, Spec),
-    /// The whole is no diagram.
+    /// The text parses, but is not a valid diagram.
     Diagram(DiagramError),
 }
 
-/// Reads a value alone: `99.9% mttr 30m`.
+/// Parses a single spec, such as `99.9% mttr 30m`.
 ///
 /// # Errors
-/// Points at the first character that cannot be.
+/// The error points at the first invalid character.
 pub fn parse_spec(text: &str) -> Result<Spec, NotationError> {
     spec_alone(text).map_err(|error| *error)
 }
@@ -109,7 +110,7 @@ fn diagram(text: &str) -> Parsed<Diagram> {
     Diagram::of(root, specs).map_err(|error| parser.whole(error))
 }
 
-/// Reads characters from the left; recursion is bounded by the depth of parentheses.
+/// Recursive-descent parser. Recursion is bounded by the nesting limit for parentheses.
 struct Parser {
     chars: Vec<char>,
     pos: usize,
@@ -117,7 +118,7 @@ struct Parser {
     mentions: Vec<(Name, Range<usize>)>,
 }
 
-/// In a box, because each rule hands the error on to the next.
+/// Result of a grammar rule. The error is boxed because it is propagated through every rule.
 type Parsed<T> = Result<T, Box<NotationError>>;
 
 fn fault(at: Range<usize>, kind: NotationErrorKind) -> Box<NotationError> {
@@ -162,7 +163,7 @@ impl Parser {
         }
     }
 
-    /// A component or parentheses.
+    /// Parses a component or a parenthesised group.
     fn simple(&mut self, depth: usize, expected: &'static str) -> Parsed<Block> {
         match self.peek() {
             Some('(') => self.parentheses(depth).map(Block::Parallel),
@@ -241,7 +242,7 @@ impl Parser {
         Ok(Block::Component(name))
     }
 
-    /// A value, or nothing if none starts here.
+    /// Parses a spec, if one starts here.
     fn spec(&mut self) -> Parsed<Option<Spec>> {
         self.space();
         let start = self.pos;
@@ -263,7 +264,7 @@ impl Parser {
         Ok(Some(spec))
     }
 
-    /// A percentage or a count of nines.
+    /// Parses a percentage or a number of nines.
     fn share(&mut self) -> Parsed<Spec> {
         let start = self.pos;
         let text = self.take_while(is_number_part);
@@ -301,7 +302,7 @@ impl Parser {
         Err(self.expected_here(EXPECTED))
     }
 
-    /// Numbers each followed by a unit, with spaces where people put them.
+    /// Parses numbers that are each followed by a unit, allowing spaces between them.
     fn duration(&mut self) -> Parsed<Tick> {
         self.space();
         let (start, mut end) = (self.pos, self.pos);
@@ -341,7 +342,7 @@ impl Parser {
         }
     }
 
-    /// The next character after spaces.
+    /// Skips whitespace and returns the next character.
     fn peek(&mut self) -> Option<char> {
         self.space();
         self.chars.get(self.pos).copied()
@@ -353,7 +354,7 @@ impl Parser {
         is_here
     }
 
-    /// Takes the word if it stands here, in whatever case, with the spaces before it.
+    /// Consumes the keyword and any leading whitespace if it comes next, ignoring case.
     fn eat_word(&mut self, word: &str) -> bool {
         let before = self.pos;
         self.space();
@@ -366,7 +367,7 @@ impl Parser {
         self.ahead(char::is_alphabetic).iter().collect()
     }
 
-    /// A name, whose words people write with spaces between them.
+    /// Parses a name, joining space-separated words with `_`.
     fn name_words(&mut self) -> String {
         let mut name = self.take_while(is_name_part);
         while !is_reserved(&name) && self.has_further_word() {
@@ -377,7 +378,8 @@ impl Parser {
         name
     }
 
-    /// Whether the name goes on after spaces. A number does so only before a value, as in `zone 1 99.9%`.
+    /// Returns whether the name continues after whitespace. A number continues it only before a spec, as in `zone 1
+    /// 99.9%`.
     fn has_further_word(&self) -> bool {
         let space = self.ahead(char::is_whitespace).len();
         let rest = &self.chars[self.pos + space..];
@@ -403,7 +405,7 @@ impl Parser {
         self.pos += self.ahead(char::is_whitespace).len();
     }
 
-    /// The characters from here on that are accepted.
+    /// Returns the longest prefix of the remaining input that `accepts` matches.
     fn ahead(&self, accepts: fn(char) -> bool) -> &[char] {
         let rest = &self.chars[self.pos..];
         let n = rest.iter().position(|&c| !accepts(c)).unwrap_or(rest.len());
@@ -423,7 +425,8 @@ impl Parser {
         self.expected_at(self.pos, expected)
     }
 
-    /// As [`Parser::expected_here`], without moving: for an error that may not come to pass.
+    /// Like [`Parser::expected_here`], but does not advance. For an error that is built before it is known to be
+    /// needed.
     fn missing_here(&self, expected: &'static str) -> Box<NotationError> {
         self.expected_at(self.pos + self.ahead(char::is_whitespace).len(), expected)
     }
@@ -442,7 +445,7 @@ fn is_number_part(c: char) -> bool {
     c.is_ascii_digit() || c == '.'
 }
 
-/// A text cut to a length fit for a message.
+/// Truncates a token for use in an error message.
 fn shortened(text: &str) -> String {
     const CHARS_MAX: usize = 30;
     match text.chars().count() {
@@ -458,17 +461,17 @@ impl fmt::Display for Diagram {
     }
 }
 
-/// The notation without values.
+/// Writes the notation without specs.
 impl fmt::Display for Block {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         Writer { specs: None, given: Vec::new() }.write(f, self)
     }
 }
 
-/// Writes blocks, each component's value once.
+/// Printer that writes each component's spec only once.
 struct Writer<'a> {
     specs: Option<&'a Specs>,
-    /// The values written so far: these very ones, as others may be equal.
+    /// The specs written so far, compared by address because different components may have equal specs.
     given: Vec<&'a Spec>,
 }
 
@@ -495,7 +498,7 @@ impl<'a> Writer<'a> {
             if i > 0 {
                 f.write_str(separator)?;
             }
-            // A series inside a parallel needs none, as it binds tighter.
+            // A series inside a parallel needs no parentheses, as it binds tighter.
             self.grouped(f, member, matches!(member, Block::Parallel(_)))?;
         }
         Ok(())

@@ -1,6 +1,6 @@
-//! How available one component is, as the person said it.
+//! A component's availability as the user entered it.
 //!
-//! The four ways of saying it are kept as entered and exact; `maths::chance` turns them into a probability.
+//! All four forms are stored exactly as entered; `maths::probability` converts them to a probability.
 
 use std::fmt;
 use std::str::FromStr;
@@ -9,15 +9,15 @@ use crate::block_diagram::notation::{self, NotationError};
 use crate::decimal::Decimal;
 use crate::tick::{Period, Tick};
 
-/// The greatest number of nines.
+/// Maximum number of nines.
 pub const NINES_MAX: u32 = 18;
 
-/// A component's availability as entered. Display and FromStr agree: `99.9% mttr 30m`.
+/// A component's availability as entered. `Display` and `FromStr` round-trip: `99.9% mttr 30m`.
 ///
-/// `mttr`, the mean time to repair, matters to the simulation only; without it the lab's default holds.
+/// `mttr`, the mean time to repair, affects only the simulation. If it is absent, the lab's default applies.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Spec {
-    /// The share of time that it is up, in percent: `99.9%`.
+    /// Uptime in percent: `99.9%`.
     Percent {
         /// From 0 to 100.
         up: Decimal,
@@ -49,14 +49,14 @@ pub enum Spec {
     },
 }
 
-/// Why the values of a [`Spec`] cannot be.
+/// Error for a [`Spec`] with a value out of range.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SpecError {
     /// More than 100 %.
     PercentOver100(Decimal),
     /// More than [`NINES_MAX`] nines.
     TooManyNines(Decimal),
-    /// Longer down than the period lasts.
+    /// More downtime than the length of the period.
     DownBeyondPeriod(Tick, Period),
     /// An MTBF of 0.
     MtbfZero,
@@ -65,16 +65,16 @@ pub enum SpecError {
 }
 
 impl Spec {
-    /// An availability in percent, with the lab's default time to repair.
+    /// Creates a spec from an availability in percent, with the lab's default time to repair.
     ///
     /// # Errors
-    /// If it is more than 100.
+    /// Fails if `up` exceeds 100.
     pub fn percent(up: Decimal) -> Result<Spec, SpecError> {
         let spec = Spec::Percent { up, mttr: None };
         spec.check().map(|()| spec)
     }
 
-    /// The mean time to repair, if it was given.
+    /// Returns the mean time to repair, if it was given.
     pub fn mttr(&self) -> Option<Tick> {
         match *self {
             Spec::Percent { mttr, .. } | Spec::Nines { mttr, .. } | Spec::Down { mttr, .. } => mttr,
@@ -82,10 +82,10 @@ impl Spec {
         }
     }
 
-    /// Whether the values are within their ranges.
+    /// Checks that all values are in range.
     ///
     /// # Errors
-    /// Names the value and its range.
+    /// The error names the value and its range.
     pub fn check(&self) -> Result<(), SpecError> {
         match *self {
             Spec::Percent { up, .. } if up > Decimal::from(100) => Err(SpecError::PercentOver100(up)),

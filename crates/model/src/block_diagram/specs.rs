@@ -1,41 +1,41 @@
-//! The table of a diagram's components: each name with its value, in the order of the names.
+//! Map from component name to availability spec.
 //!
-//! A sorted list, searched by halving: a diagram has at most 64 components, and a tree's code would be larger than all
-//! of theirs.
+//! It is a sorted vector with binary search: a diagram has at most 64 components, which does not justify the code size
+//! of a `BTreeMap`.
 
 use super::{Name, Spec};
 
-/// A value for each name, in the order of the names.
+/// Map from component name to [`Spec`], sorted by name.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Specs(Vec<(Name, Spec)>);
 
 impl Specs {
-    /// A table without names.
+    /// Creates an empty map.
     pub fn new() -> Specs {
         Specs::default()
     }
 
-    /// The names with their values, in the order of the names.
+    /// Iterates over names and specs, sorted by name.
     pub fn iter(&self) -> impl ExactSizeIterator<Item = (&Name, &Spec)> {
         self.0.iter().map(|(name, spec)| (name, spec))
     }
 
-    /// The values, in the order of the names.
+    /// Iterates over the specs, sorted by name.
     pub fn values(&self) -> impl ExactSizeIterator<Item = &Spec> {
         self.0.iter().map(|(_, spec)| spec)
     }
 
-    /// The value of a name.
+    /// Returns the spec for `name`.
     pub fn get(&self, name: &Name) -> Option<&Spec> {
         self.place(name).ok().map(|i| &self.0[i].1)
     }
 
-    /// Whether a name has a value.
+    /// Returns whether `name` has a spec.
     pub fn contains_key(&self, name: &Name) -> bool {
         self.place(name).is_ok()
     }
 
-    /// Gives a name a value, in place of the one it had.
+    /// Sets the spec for `name`, replacing any previous one.
     pub fn insert(&mut self, name: Name, spec: Spec) {
         match self.place(&name) {
             Ok(i) => self.0[i].1 = spec,
@@ -43,7 +43,7 @@ impl Specs {
         }
     }
 
-    /// Takes a name out; gives the value that it had.
+    /// Removes `name` and returns its spec.
     pub fn remove(&mut self, name: &Name) -> Option<Spec> {
         self.place(name).ok().map(|i| self.0.remove(i).1)
     }
@@ -53,7 +53,7 @@ impl Specs {
         self.0.retain(|(name, _)| names.contains(name));
     }
 
-    /// Where the name stands, or where it would.
+    /// Returns the index of `name`, or the index at which to insert it.
     fn place(&self, name: &Name) -> Result<usize, usize> {
         self.0.binary_search_by(|(other, _)| other.cmp(name))
     }

@@ -1,11 +1,11 @@
-//! The diagram unfolded: every replica a component of its own, and the tree as a flat list for the maths.
+//! Expands a block diagram into its structure function: one instance per replica, and the tree as a postfix program.
 //!
-//! Replicas are numbered from 1, outermost first: `app#2`, or `app#2.1` for replicas within replicas. The number stays
-//! the same when something is added elsewhere, and so does the instance's luck in a simulation.
+//! Replicas are numbered from 1, outermost first: `app#2`, or `app#2.1` for nested replicas. An instance keeps its id
+//! when the diagram changes elsewhere, and so keeps its RNG stream in a simulation.
 
 use super::{Block, COMPONENTS_MAX, DEPTH_MAX, Diagram, DiagramError, MENTIONS_MAX, Name};
 
-/// One component as it runs: a replica if it stands inside replicas.
+/// A component instance: a plain component or one of its replicas.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Instance {
     /// The component's name.
@@ -14,39 +14,39 @@ pub struct Instance {
     pub id: String,
 }
 
-/// One step of a structure in postorder: a stack machine over up and down.
+/// An instruction of the stack machine that evaluates a structure in postorder.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Op {
     /// Push the state of an instance.
     Instance(usize),
     /// Pop `n` states and push whether at least `k` of them are up.
     AtLeast {
-        /// How many must be up.
+        /// Number of members that must be up.
         k: u16,
-        /// Of how many.
+        /// Number of members.
         n: u16,
     },
 }
 
-/// A diagram's instances, its shape over them, and who shares a common cause with whom.
+/// A diagram's instances, its structure function and its common-cause groups.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Structure {
-    /// In the order of first mention.
+    /// Instances in order of first occurrence.
     pub instances: Vec<Instance>,
-    /// The shape in postorder; it leaves one state.
+    /// The structure function in postorder; it leaves one state on the stack.
     pub ops: Vec<Op>,
-    /// The common-cause groups: instances (two or more, in order) that one event strikes together.
+    /// The common-cause groups: sorted sets of two or more instances that a single event fails together.
     ///
-    /// (1) The replicas of one component; (2) the components that are direct members of one parallel or k-of-n group.
-    /// An instance is in at most one: that which stands first in reading order.
+    /// A group is either the replicas of one component, or the components that are direct members of one parallel or
+    /// k-of-n group. An instance belongs only to the first such group in pre-order.
     pub groups: Vec<Vec<usize>>,
 }
 
 impl Structure {
-    /// Whether the system is up, given which instances are.
+    /// Evaluates whether the system is up, given the state of each instance.
     ///
     /// # Panics
-    /// If `is_up` is shorter than the instances.
+    /// Panics if `is_up` has fewer entries than there are instances.
     pub fn is_up(&self, is_up: &[bool]) -> bool {
         let mut stack: Vec<bool> = Vec::new();
         for op in &self.ops {
@@ -63,29 +63,29 @@ impl Structure {
     }
 }
 
-/// The names in the order of first mention.
+/// Returns the component names in order of first occurrence.
 pub(super) fn names(root: &Block) -> Vec<Name> {
     names_in(root).into_iter().cloned().collect()
 }
 
-/// A place at which a component stands.
+/// One occurrence of a component in the tree.
 struct Mention<'a> {
     name: &'a Name,
-    /// The first mention of the same name, counting in reading order.
+    /// Pre-order index of the first occurrence of the same name.
     first: usize,
     around: Around,
 }
 
-/// The replicas around a place.
+/// The replica groups that enclose an occurrence.
 #[derive(Clone, Copy)]
 struct Around {
-    /// The innermost of them, numbered from 1 in reading order; 0 where there are none.
+    /// The innermost group, numbered from 1 in pre-order; 0 if there is none.
     innermost: usize,
-    /// How many copies they make.
+    /// Product of the groups' replica counts.
     copies: u64,
 }
 
-/// The places of all components in reading order.
+/// Returns all component occurrences in pre-order.
 fn mentions(root: &Block) -> Vec<Mention<'_>> {
     fn walk<'a>(block: &'a Block, around: Around, n_replicas: &mut usize, mentions: &mut Vec<Mention<'a>>) {
         let inside = match block {
@@ -108,7 +108,7 @@ fn mentions(root: &Block) -> Vec<Mention<'_>> {
     mentions
 }
 
-/// The first mention (counting in reading order) that shares a replicated name with another place, if there is one.
+/// Finds the first occurrence in pre-order whose name also appears in a different replica scope.
 pub(super) fn shared_mention(root: &Block) -> Option<(usize, Name)> {
     first_shared(&mentions(root))
 }
@@ -119,7 +119,7 @@ fn first_shared(mentions: &[Mention<'_>]) -> Option<(usize, Name)> {
     Some((i, mentions[i].name.clone()))
 }
 
-/// Whether a tree in normal form is within the limits and shares nothing that is replicated.
+/// Checks that a normalised tree is within the limits and shares no replicated name.
 pub(super) fn check(root: &Block) -> Result<(), DiagramError> {
     let mentions = mentions(root);
     if let Some((_, name)) = first_shared(&mentions) {
@@ -141,7 +141,7 @@ pub(super) fn check(root: &Block) -> Result<(), DiagramError> {
     check_depth(root, DEPTH_MAX)
 }
 
-/// Whether an unchecked tree is shallow enough to walk at all, before it is put into normal form.
+/// Checks that a tree is shallow enough to recurse over, before it is normalised.
 pub(super) fn check_raw_depth(root: &Block) -> Result<(), DiagramError> {
     check_depth(root, 8 * DEPTH_MAX)
 }
@@ -154,7 +154,7 @@ fn check_depth(block: &Block, depth_max: usize) -> Result<(), DiagramError> {
     block.children().iter().try_for_each(|child| check_depth(child, depth_max))
 }
 
-/// The structure of a diagram.
+/// Expands a diagram into its structure.
 pub(super) fn unfold(diagram: &Diagram) -> Structure {
     let mut unfolding = Unfolding::default();
     unfolding.block(diagram.root(), &mut Vec::new());
@@ -211,7 +211,7 @@ impl Unfolding {
     }
 }
 
-/// The common-cause groups; see [`Structure::groups`].
+/// Computes the common-cause groups; see [`Structure::groups`].
 fn groups(diagram: &Diagram, instances: &[Instance]) -> Vec<Vec<usize>> {
     let mut groups = Vec::new();
     let mut grouped: Vec<&Name> = Vec::new();
@@ -243,7 +243,7 @@ fn as_component(block: &Block) -> Option<&Name> {
     }
 }
 
-/// The names inside a block in reading order, each once.
+/// Returns the distinct names in a block, in pre-order.
 fn names_in(block: &Block) -> Vec<&Name> {
     let mut names = Vec::new();
     let mut stack = vec![block];

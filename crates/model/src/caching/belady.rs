@@ -1,23 +1,23 @@
-//! Bélády's rule: throws out what is not needed for longest (Bélády 1966; Mattson and others 1970 prove that no rule
-//! that takes every key in has more hits).
+//! Bélády's optimal eviction policy (MIN): evicts the key whose next use is furthest away (Bélády 1966). Mattson and
+//! others (1970) prove that no policy that admits every key has more hits.
 
 use std::collections::BinaryHeap;
 
 use super::Cache;
 
-/// No request is that late.
+/// Next-use time of a key that is never requested again.
 const NEVER: u64 = u64::MAX;
 
-/// A cache that knows the requests to come.
+/// A cache that knows all future requests.
 pub(super) struct Belady {
     room: u32,
     len: u32,
-    /// For each request to come, the next one for the same key.
+    /// For each request, the index of the next request for the same key.
     next: Vec<u32>,
-    /// When each key is needed next, as far as it was asked for.
+    /// Next-use time of each key that has been requested.
     needed: Vec<u64>,
     is_here: Vec<bool>,
-    /// What is here by its next need. What was asked for since then stands here again.
+    /// Max-heap of cached keys by next use. Each hit pushes a new entry; outdated ones are skipped on eviction.
     heap: BinaryHeap<(u64, u32)>,
     now: u32,
 }
@@ -49,7 +49,7 @@ impl Cache for Belady {
     fn ask(&mut self, key: u32) -> bool {
         let next = self.next.get(self.now as usize).copied().unwrap_or(u32::MAX);
         self.now += 1;
-        // Keys that are never needed again are thrown out by their number, so that the order is always the same.
+        // Ties between keys that are never used again are broken by key, so eviction is deterministic.
         self.needed[key as usize] = if next == u32::MAX { NEVER } else { next.into() };
         let is_hit = self.is_here[key as usize];
         if is_hit {

@@ -1,13 +1,14 @@
-//! A cache in front of a database, on the morning when it is empty.
+//! Cache cold start: a cache-aside cache is flushed, and the misses overload the database (thundering herd).
 //!
-//! Readers ask at a steady rate for random keys. What the cache does not have, they ask the database for, which answers
-//! one question after the other. Each reader waits for a second, and then gives up. Only what comes in time is put into
-//! the cache, for it is the reader who puts it there.
+//! Clients request random keys at a constant rate. On a miss they query the database, which serves one query at a time
+//! in FIFO order. A query's completion time is therefore known on arrival, and no event queue is needed. Clients time
+//! out after one second. Since the client fills the cache, only responses that arrive in time are cached.
 //!
-//! The rate is such that the database is as busy as it is said to be while the cache is warm. So a better cache stands
-//! for more readers, and an empty one lets more of them through. [`run_at`] takes the rate itself.
+//! The request rate is derived from the warm cache's miss ratio, so that the database has the configured utilisation
+//! before the flush. A better cache thus implies more clients, and a bigger surge once it is empty. [`run_at`] takes an
+//! explicit rate instead.
 //!
-//! Left out: readers who ask again (a storm of retries), writes, and keys that expire.
+//! Not modelled: retries (a retry storm), writes, and key expiry.
 
 use std::collections::VecDeque;
 
@@ -15,82 +16,85 @@ use super::workload::{Requests, Workload};
 use super::{Cache, Rule, cache};
 use crate::job::Job;
 
-/// The cache is emptied after so many seconds.
+/// Time at which the cache is flushed, in seconds.
 pub const EMPTIED_S: u32 = 30;
-/// The run lasts four minutes more.
+/// End of the run in seconds: four minutes after the flush.
 pub const END_S: u32 = 270;
-/// So long a reader waits, in microseconds.
+/// Client timeout, in microseconds.
 pub const PATIENCE_US: u64 = 1_000_000;
-/// A short queue refuses what would wait longer than this, in microseconds.
+/// Queueing delay above which load shedding rejects a query, in microseconds.
 pub const SHORT_QUEUE_US: u64 = 500_000;
-/// More readers a second than these are not simulated.
+/// Maximum simulated request rate, per second.
 pub const RATE_MAX: u32 = 30_000;
-/// The cache is asked so often before the run begins; its hits in the second half say how many readers there are.
+/// Number of warm-up requests. The miss ratio of their second half determines the request rate.
 const N_WARM_UP: u32 = 400_000;
 
-/// What is put behind each other.
+/// Configuration of a cold-start run: workload, cache and database.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Site {
     pub workload: Workload,
-    /// Any but Bélády's, which would have to know when answers come.
+    /// Eviction policy. Must not be Bélády's, which would need to know when responses arrive.
     pub rule: Rule,
+    /// Cache capacity, in keys.
     pub room: u32,
-    /// How many questions the database answers in a second, at least one.
+    /// Database throughput in queries per second, at least 1.
     pub capacity: u32,
-    /// How busy it is while the cache is warm.
+    /// Database utilisation while the cache is warm, in percent.
     pub busy_percent: u8,
+    /// Mitigations that are enabled.
     pub cures: Cures,
 }
 
-/// What may help.
+/// Mitigations for a cold start.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Cures {
-    /// The database refuses at once what would wait for half a second.
+    /// Load shedding: the database immediately rejects a query that would wait more than half a second.
     pub has_short_queue: bool,
-    /// While the first reader waits for a key, others who want it wait for the same answer.
+    /// Request coalescing: while the first client waits for a key, later ones share its query.
     pub asks_once: bool,
-    /// Answers are put into the cache although their readers have given up.
+    /// Whether responses are cached even after their client has timed out.
     pub keeps_late: bool,
 }
 
-/// What happened in a second.
+/// Statistics for one second of the run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Second {
-    /// Readers who asked.
+    /// Number of requests.
     pub asked: u32,
-    /// Those whom the cache answered.
+    /// Cache hits.
     pub hits: u32,
-    /// Those who were answered in time, by the cache or the database.
+    /// Requests answered before the timeout, by the cache or the database.
     pub in_time: u32,
-    /// Those whom the database refused.
+    /// Requests that the database rejected.
     pub refused: u32,
-    /// Questions that wait at the database in the end, and those for which no reader waits any more.
+    /// Length of the database's queue at the start of the second.
     pub waiting: u32,
+    /// Queued queries whose client has already timed out.
     pub stale: u32,
-    /// Keys in the cache in the end.
+    /// Number of cached keys at the start of the second.
     pub cached: u32,
 }
 
-/// The run.
+/// Result of a cold-start run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MorningOutcome {
-    /// Readers a second.
+    /// Requests per second.
     pub rate: u32,
-    /// Hits of the warm cache, in millionths.
+    /// Hit ratio of the warm cache, in parts per million.
     pub warm_ppm: u32,
     pub seconds: Vec<Second>,
 }
 
-/// Runs a site.
+/// Starts a run at the request rate that gives the configured database utilisation.
 pub fn run(site: Site) -> Running {
     run_at(site, None)
 }
 
-/// Runs a site that so many readers a second ask, at most [`RATE_MAX`]; or as many as keep its database busy.
+/// Starts a run at `rate` requests per second, capped at [`RATE_MAX`]. With `None`, behaves like [`run`].
 pub fn run_at(site: Site, rate: Option<u32>) -> Running {
     let n_keys = site.workload.n_keys.max(1);
     let mut cache = cache(site.rule, site.room, n_keys, &[]);
-    // The most popular ones last, so that the cache is nearly warm from the start.
+    // Insert the most popular keys last, so that the cache starts nearly warm.
     (0..n_keys).rev().for_each(|key| cache.put(key));
     Running {
         site,
@@ -105,24 +109,23 @@ pub fn run_at(site: Site, rate: Option<u32>) -> Running {
     }
 }
 
-/// The run as a job. A unit is a request.
+/// A cold-start run as a resumable job. One unit of work is one request.
 pub struct Running {
     site: Site,
-    /// Readers a second, if they are given.
+    /// Explicit request rate per second, if any.
     rate: Option<u32>,
     requests: Requests,
     cache: Box<dyn Cache>,
-    /// Requests before the run, and those of their second half that missed.
+    /// Warm-up requests so far, and the misses in the second half of the warm-up.
     n_warmed: u32,
     n_missed: u32,
-    /// Requests of the run so far.
     n_asked: u64,
     database: Database,
     outcome: MorningOutcome,
 }
 
 impl Running {
-    /// Asks the cache once more before the run begins.
+    /// Issues one warm-up request, and sets the request rate after the last.
     fn warm_up(&mut self) {
         let key = self.requests.draw();
         if !self.cache.ask(key) {
@@ -139,7 +142,7 @@ impl Running {
         }
     }
 
-    /// A reader asks for a key; whether that was the last one of the run.
+    /// Issues one client request. Returns whether it was the last of the run.
     fn ask(&mut self) -> bool {
         let rate = u64::from(self.outcome.rate);
         let (now_us, second) = (self.n_asked * 1_000_000 / rate, self.n_asked / rate);
@@ -160,7 +163,7 @@ impl Running {
         self.n_asked == rate * u64::from(END_S)
     }
 
-    /// Readers put into the cache what the database has answered by now.
+    /// Caches the responses that the database has completed by `now_us`.
     fn fill(&mut self, now_us: u64) {
         while let Some(question) = self.database.answered(now_us) {
             if self.site.cures.keeps_late || question.done_us <= question.asked_us + PATIENCE_US {
@@ -198,22 +201,22 @@ impl Job for Running {
     }
 }
 
-/// A question that waits for its answer.
+/// A pending database query.
 struct Question {
     key: u32,
     done_us: u64,
     asked_us: u64,
 }
 
-/// Answers one question after the other, each in the same time.
+/// A single FIFO server with a constant service time.
 struct Database {
     answer_us: u64,
-    /// When it has answered all that waits.
+    /// Time at which the queue will be empty.
     free_us: u64,
     questions: VecDeque<Question>,
-    /// How many were answered before those.
+    /// Number of completed queries.
     n_answered: u64,
-    /// One more than the number of the question that waits for each key, where each is asked once.
+    /// With request coalescing, the sequence number (from 1) of the latest query for each key.
     asked: Vec<u64>,
 }
 
@@ -228,7 +231,7 @@ impl Database {
         }
     }
 
-    /// When a question will be answered; none if it is refused.
+    /// Submits a query. Returns its completion time, or `None` if it is rejected.
     fn ask(&mut self, key: u32, now_us: u64, cures: Cures) -> Option<u64> {
         let number = self.asked.get(key as usize).copied().unwrap_or_default();
         if let Some(at) = number.checked_sub(self.n_answered + 1) {
@@ -249,20 +252,20 @@ impl Database {
         Some(self.free_us)
     }
 
-    /// The next question that was answered by now.
+    /// Removes and returns the oldest query if it has completed.
     fn answered(&mut self, now_us: u64) -> Option<Question> {
         let is_done = self.questions.front().is_some_and(|question| question.done_us <= now_us);
         self.n_answered += u64::from(is_done);
         if is_done { self.questions.pop_front() } else { None }
     }
 
-    /// How many questions wait, and for how many of them no reader waits any more.
+    /// Returns the queue length, and the number of queued queries whose client has timed out.
     fn waiting(&self, now_us: u64) -> [u32; 2] {
         let n_stale = self.questions.partition_point(|question| question.asked_us + PATIENCE_US < now_us);
         [self.questions.len(), n_stale].map(|n| n as u32)
     }
 }
 
-/// The earlier name of [`MorningOutcome`].
+/// Deprecated alias of [`ColdStartOutcome`].
 #[deprecated(note = "now `MorningOutcome`")]
 pub type Outcome = MorningOutcome;

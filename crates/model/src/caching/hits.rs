@@ -1,35 +1,40 @@
-//! How many hits each rule has, at each size: as a job, since a page asks for millions of requests at once.
+//! Measures the hit ratio of eviction policies at given capacities.
+//!
+//! Every cache gets the same requests. The first half is a warm-up and is not counted, because some policies adapt
+//! slowly. The rest is split into ten batches, which give the confidence interval. The measurement is a resumable job,
+//! since a page needs millions of requests at once.
 
 use super::workload::{Requests, Workload};
 use super::{Cache, Rule, cache};
 use crate::job::Job;
 
-/// The counted requests are divided into so many batches, whose spread says how sure the result is.
+/// Number of batches of counted requests. Their variance gives the confidence interval (batch means).
 pub const N_BATCHES: usize = 10;
-/// One request in so many comes first and is not counted: the cache fills, and SIEVE and LFU learn.
+/// The first `1 / WARM_UP` of the requests is not counted, while the cache fills and SIEVE and LFU adapt.
 const WARM_UP: usize = 2;
 
-/// What is counted of one cache.
+/// Hit counts of one cache.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Counted {
+    /// Eviction policy.
     pub rule: Rule,
-    /// For so many keys.
+    /// Cache capacity, in keys.
     pub room: u32,
-    /// In each batch.
+    /// Hits in each batch.
     pub hits: [u32; N_BATCHES],
-    /// So many requests are a batch.
+    /// Requests per batch.
     pub batch: u32,
 }
 
 impl Counted {
-    /// Hits in millionths of all counted requests.
+    /// Returns the hit ratio in parts per million.
     pub fn ppm(&self) -> u32 {
         let hits: u64 = self.hits.iter().copied().map(u64::from).sum();
         (hits * 1_000_000 / (u64::from(self.batch) * N_BATCHES as u64)) as u32
     }
 }
 
-/// Asks each of some caches for the same keys, at least a hundred.
+/// Starts a job that sends the same requests, at least 100, to a cache of each given policy and capacity.
 pub fn count(workload: Workload, n_requests: u32, caches: Vec<(Rule, u32)>) -> Counting {
     let n_requests = n_requests.max(100) as usize;
     Counting {
@@ -44,22 +49,22 @@ pub fn count(workload: Workload, n_requests: u32, caches: Vec<(Rule, u32)>) -> C
     }
 }
 
-/// The counting. A unit is one request to one cache.
+/// Resumable job that counts hits. One unit of work is one request to one cache.
 pub struct Counting {
     n_keys: u32,
     n_requests: usize,
     source: Requests,
-    /// Drawn before the first cache is asked: one of the rules knows them all.
+    /// Generated up front, because Bélády's policy needs all of them.
     requests: Vec<u32>,
     caches: Vec<(Rule, u32)>,
-    /// The cache that is being asked, and for how many requests it was.
+    /// The cache being measured, and the index of its next request.
     asked: Option<Box<dyn Cache>>,
     at: usize,
     counted: Vec<Counted>,
 }
 
 impl Counting {
-    /// Goes on with a cache; whether all requests were put to it.
+    /// Sends up to `units` more requests to the current cache. Returns whether it has had them all.
     fn ask(&mut self, rule: Rule, room: u32, units: usize) -> bool {
         let warm = self.n_requests / WARM_UP;
         let batch = (self.n_requests - warm) / N_BATCHES;

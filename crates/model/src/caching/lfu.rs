@@ -1,26 +1,26 @@
-//! LFU: throws out what was asked for least often since the cache began, and of equals what was not used for longest.
+//! LFU eviction: evicts the least frequently used key, breaking ties by least recent use.
 //!
-//! A key is counted while it is away, too: this is *perfect* LFU, which finds the most popular keys if they stay the
-//! same. That is its weakness: yesterday's favourites keep their counts.
+//! Counts survive eviction and never decay. This is *perfect* LFU, which finds the most popular keys if popularity is
+//! stable. That is also its weakness: formerly popular keys keep their counts.
 
 use std::collections::BinaryHeap;
 
 use super::Cache;
 
-/// A cache that counts.
+/// A perfect-LFU cache.
 pub(super) struct Lfu {
     room: u32,
     len: u32,
-    /// How often each key was asked for, above the time of the last request.
+    /// Per key, the access count in the high 32 bits and the last access time in the low 32.
     uses: Vec<u64>,
     is_here: Vec<bool>,
-    /// What is here, with its uses when it was last looked at. They only grow, so the true least is found by looking
-    /// again at the least of these. The heap gives the greatest first, hence their complements.
+    /// Cached keys by `uses`, complemented to make a min-heap. Entries are updated lazily: `uses` only grows, so
+    /// eviction finds the true minimum by re-pushing outdated entries.
     heap: BinaryHeap<(u64, u32)>,
     now: u64,
 }
 
-/// One use: counts stand above the times.
+/// One access, in the packed representation of `Lfu::uses`.
 const USE: u64 = 1 << 32;
 
 impl Lfu {

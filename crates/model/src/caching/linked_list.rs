@@ -1,12 +1,11 @@
-//! Keys in a line, from the newest to the oldest: taking one out anywhere costs the same.
+//! Array-backed doubly linked list of keys, ordered by age, with O(1) removal of any key.
 
-/// Stands for no neighbour.
+/// Link value of a key that is not in the list.
 const NONE: u32 = u32::MAX;
 
-/// A line of keys, each at most once. It is a ring with one more place than there are keys: the gap, between the oldest
-/// and the newest.
+/// A circular doubly linked list of distinct keys, with a sentinel between the oldest and the newest.
 pub(super) struct Line {
-    /// The next newer and the next older of each key, and of the gap.
+    /// Links to the neighbours of each key and of the sentinel.
     newer: Vec<u32>,
     older: Vec<u32>,
     gap: u32,
@@ -14,7 +13,7 @@ pub(super) struct Line {
 }
 
 impl Line {
-    /// An empty line for keys below `n_keys`.
+    /// Creates an empty list for keys below `n_keys`.
     pub fn new(n_keys: u32) -> Line {
         let mut neighbours = vec![NONE; n_keys as usize + 1];
         neighbours[n_keys as usize] = n_keys;
@@ -29,12 +28,12 @@ impl Line {
         self.newer[key as usize] != NONE
     }
 
-    /// The oldest key of a line that is not empty.
+    /// Returns the oldest key. The list must not be empty.
     pub fn oldest(&self) -> u32 {
         self.newer[self.gap as usize]
     }
 
-    /// The next newer key; from the newest on to the oldest.
+    /// Returns the next newer key, wrapping from the newest to the oldest.
     pub fn newer(&self, key: u32) -> u32 {
         match self.newer[key as usize] {
             next if next == self.gap => self.oldest(),
@@ -42,7 +41,7 @@ impl Line {
         }
     }
 
-    /// Puts a key that is not in the line to its newest end.
+    /// Appends a key as the newest. It must not be in the list.
     pub fn push(&mut self, key: u32) {
         let next = self.older[self.gap as usize];
         (self.older[key as usize], self.newer[key as usize]) = (next, self.gap);
@@ -50,7 +49,7 @@ impl Line {
         self.len += 1;
     }
 
-    /// Takes out a key that is in the line.
+    /// Removes a key, which must be in the list.
     pub fn remove(&mut self, key: u32) {
         let (newer, older) = (self.newer[key as usize], self.older[key as usize]);
         (self.older[newer as usize], self.newer[older as usize]) = (older, newer);
@@ -58,7 +57,7 @@ impl Line {
         self.len -= 1;
     }
 
-    /// Puts a key of the line to its newest end.
+    /// Makes a key in the list the newest.
     pub fn renew(&mut self, key: u32) {
         self.remove(key);
         self.push(key);

@@ -1,16 +1,16 @@
-//! The rules that keep one line of keys: FIFO, LRU, CLOCK and SIEVE.
+//! Eviction policies that use a single linked list: FIFO, LRU, CLOCK and SIEVE.
 
 use super::linked_list::Line;
 use super::{Cache, Rule};
 
-/// A cache that is one line of keys.
+/// A cache backed by one linked list of keys.
 pub(super) struct Queue {
     rule: Rule,
     room: u32,
     line: Line,
-    /// Whether a key was used since CLOCK or SIEVE last looked at it.
+    /// Reference bits: whether each key was used since CLOCK or SIEVE last passed it.
     is_used: Vec<bool>,
-    /// Where SIEVE goes on looking.
+    /// SIEVE's hand: the next eviction candidate.
     hand: Option<u32>,
 }
 
@@ -31,7 +31,7 @@ impl Queue {
             };
         }
         if self.rule == Rule::Sieve {
-            // From the newest key on, the hand begins again at whatever is oldest by then.
+            // After the newest key, the hand restarts at whichever key is oldest at the next eviction.
             self.hand = Some(self.line.newer(key)).filter(|next| *next != self.line.oldest());
         }
         self.line.remove(key);

@@ -1,21 +1,21 @@
-//! A cache of limited room: which requests it answers, what it spares the database behind it, and what happens when it
-//! is empty.
+//! Cache simulation: eviction policies, hit ratios, and the load on the database after a cold start.
 //!
-//! Keys are whole numbers from 0, and all take the same room. [`requests`] says which keys are asked for, [`hits`]
-//! counts what each rule makes of them, [`walk`] shows it request by request, and [`morning`] puts a database behind
-//! the cache and empties it. The closed forms stand in [`crate::maths::caching`].
+//! Keys are integers from 0 and all entries have the same size. Each policy implements [`Cache`]. [`workload`]
+//! generates the requests, [`hits`] measures each policy's hit ratio on the same requests, [`step_through`] traces a
+//! cache request by request, and [`cold_start`] puts a database behind the cache and flushes it. The closed forms,
+//! including Che's approximation, are in [`crate::maths::caching`].
 //!
-//! The rules, each with its source:
+//! The eviction policies and their sources:
 //!
-//! - FIFO throws out what came in first, LRU what was not used for longest, and CLOCK (Corbató 1968) gives what was
-//!   used since its last turn a second chance. SIEVE (Zhang and others 2024) does the same, but leaves what it spares
-//!   in its place. All four are one line of keys: [`queue`].
-//! - S3-FIFO (Yang and others 2023) lets new keys prove themselves in a small line first: [`s3fifo`].
-//! - LFU throws out what was asked for least often since the cache began: [`lfu`].
-//! - Bélády's rule (1966) throws out what is not needed for longest. It must know the future, and no rule has more
-//!   hits: [`belady`].
+//! - FIFO evicts the oldest entry, and LRU the least recently used. CLOCK (Corbató 1968) gives an entry a second chance
+//!   if it was used since the last sweep. SIEVE (Zhang and others 2024) does the same, but leaves survivors in place.
+//!   All four use a single linked list (`list_policies`).
+//! - S3-FIFO (Yang and others 2023) admits new keys to a small probationary queue first (`s3fifo`).
+//! - LFU evicts the least frequently used entry, counting from the start of the run (`lfu`).
+//! - Bélády's algorithm (1966) evicts the entry whose next use is furthest away. It needs to know the future, and is
+//!   optimal (`belady`).
 //!
-//! Left out: entries of different sizes, writes, several caches, and the cost of a hit.
+//! Not modelled: entries of different sizes, writes, multiple caches, and the cost of a hit.
 
 mod belady;
 pub mod cold_start;
@@ -27,52 +27,52 @@ mod s3fifo;
 pub mod step_through;
 pub mod workload;
 
-/// What a full cache throws out.
+/// The policy that chooses which entry a full cache evicts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Rule {
-    /// What came in first.
+    /// First in, first out.
     Fifo,
-    /// What was not used for longest.
+    /// Least recently used.
     Lru,
-    /// What came in first, but what was used goes round once more.
+    /// Second-chance FIFO: a used entry is reinserted instead of evicted.
     Clock,
-    /// As [`Rule::Clock`], but what was used stays in its place.
+    /// Like [`EvictionPolicy::Clock`], but a used entry stays in place.
     Sieve,
-    /// New keys wait in a small line of their own.
+    /// New keys enter a small probationary queue first.
     S3Fifo,
-    /// What was asked for least often.
+    /// Least frequently used.
     Lfu,
-    /// What is not needed for longest.
+    /// The optimal policy: evicts the entry whose next use is furthest away.
     Belady,
 }
 
 impl Rule {
-    /// All rules.
+    /// All policies.
     pub const ALL: [Rule; 7] = [Rule::Fifo, Rule::Lru, Rule::Clock, Rule::Sieve, Rule::S3Fifo, Rule::Lfu, Rule::Belady];
 }
 
-/// A cache under some rule.
+/// A fixed-capacity cache of keys with an eviction policy.
 pub trait Cache {
-    /// Asks for a key; whether it is there.
+    /// Looks up a key and records the access. Returns whether it was a hit.
     fn ask(&mut self, key: u32) -> bool;
 
-    /// Takes a key in, and throws another one out where there is no room. A key that is there stays as it is.
+    /// Inserts a key, evicting another if the cache is full. Does nothing if the key is cached.
     fn put(&mut self, key: u32);
 
-    /// Whether a key is there; the rule does not notice.
+    /// Returns whether a key is cached, without recording an access.
     fn has(&self, key: u32) -> bool;
 
-    /// How many keys are there.
+    /// Returns the number of cached keys.
     fn len(&self) -> u32;
 
-    /// Whether no key is there.
+    /// Returns whether the cache is empty.
     fn is_empty(&self) -> bool {
         self.len() == 0
     }
 }
 
-/// An empty cache with room for so many of `n_keys` keys, at least one. Only [`Rule::Belady`] looks at the requests to
-/// come, which must then be those that the cache is asked.
+/// Creates an empty cache for keys below `n_keys`, with a capacity of at least one. Only [`EvictionPolicy::Belady`]
+/// reads `future_requests`, which must then be exactly the lookups that follow.
 pub fn cache(rule: Rule, room: u32, n_keys: u32, to_come: &[u32]) -> Box<dyn Cache> {
     let room = room.max(1);
     match rule {

@@ -1,23 +1,23 @@
-//! S3-FIFO: three lines (Yang, Zhang, Qiu, Yue and Rashmi, *FIFO queues are all you need for cache eviction*, 2023).
+//! S3-FIFO eviction (Yang, Zhang, Qiu, Yue and Rashmi, *FIFO queues are all you need for cache eviction*, 2023).
 //!
-//! New keys wait in a small line with a tenth of the room. What is asked for again there moves on to the main line; the
-//! rest is thrown out, but its name is remembered for a while. A key that comes back by then goes to the main line at
-//! once.
+//! New keys enter a small queue with a tenth of the capacity. Keys that are reused there are promoted to the main
+//! queue. The rest are evicted but remembered in a ghost queue, and a key that returns while it is there goes straight
+//! to the main queue.
 
 use super::Cache;
 use super::linked_list::Line;
 
-/// Uses beyond this are not counted.
+/// Cap on a key's access counter.
 const USES_MAX: u8 = 3;
-/// From how many uses on a key moves from the small line to the main one.
+/// Accesses needed for promotion from the small queue to the main queue.
 const USES_TO_MOVE: u8 = 2;
 
-/// A cache of a small and a main line.
+/// An S3-FIFO cache.
 pub(super) struct S3Fifo {
     room: u32,
     small: Line,
     main: Line,
-    /// Names of what was thrown out of the small line.
+    /// Keys recently evicted from the small queue.
     ghosts: Line,
     uses: Vec<u8>,
 }
@@ -32,7 +32,7 @@ impl S3Fifo {
         (self.room / 10).max(1)
     }
 
-    /// Makes room for one key.
+    /// Evicts until there is space for one key.
     fn throw_out(&mut self) {
         while self.len() >= self.room {
             if self.small.len() >= self.room_of_small() || self.main.len() == 0 {
@@ -43,7 +43,7 @@ impl S3Fifo {
         }
     }
 
-    /// The oldest key of the small line moves on to the main line, or out.
+    /// Promotes or evicts the oldest key of the small queue.
     fn leave_small(&mut self) {
         let key = self.small.oldest();
         self.small.remove(key);
@@ -54,7 +54,7 @@ impl S3Fifo {
         }
     }
 
-    /// The oldest key of the main line goes round once more for each of its uses, or out.
+    /// Evicts the oldest key of the main queue, or reinserts it with a decremented counter if that is not zero.
     fn leave_main(&mut self) {
         let key = self.main.oldest();
         match self.uses[key as usize].checked_sub(1) {

@@ -1,19 +1,19 @@
-//! A few requests, one by one, with what is in the cache after each: for a student who types them.
+//! Traces a short request sequence typed by a student, recording the cache's contents after each request.
 
 use super::{Rule, cache};
 
-/// What a request did.
+/// Result of one request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Asked {
     pub key: u32,
     pub is_hit: bool,
-    /// The key that had to go.
+    /// The evicted key, if any.
     pub thrown_out: Option<u32>,
-    /// What stands in each place of the cache after it.
+    /// Contents of each cache slot after the request.
     pub places: Vec<Option<u32>>,
 }
 
-/// Puts requests to an empty cache. Keys are small numbers.
+/// Sends the requests to an empty cache. Keys should be small, since memory grows with the largest.
 pub fn walk(rule: Rule, room: u32, requests: &[u32]) -> Vec<Asked> {
     let n_keys = requests.iter().max().map_or(1, |key| key + 1);
     let mut cache = cache(rule, room, n_keys, requests);

@@ -1,4 +1,4 @@
-//! The rules against simple versions of themselves, and the published figures.
+//! Tests of the eviction policies against naive reference implementations and published figures.
 
 use proptest::prelude::*;
 
@@ -11,19 +11,19 @@ use crate::job::{self, Job};
 use crate::maths::caching::{counted_share, hit_share};
 use crate::maths::confidence::Mean;
 
-/// Who is thrown out of a full cache, decided by looking at everything: slow, and after the rule's own words.
+/// Naive reference cache that follows each policy's definition with linear scans.
 #[derive(Default)]
 struct Plain {
-    /// From the oldest to the newest.
+    /// Keys with their counters, oldest first.
     line: Vec<(u32, u8)>,
-    /// S3-FIFO's main line, and what it remembers.
+    /// S3-FIFO's main and ghost queues.
     main: Vec<(u32, u8)>,
     ghosts: Vec<u32>,
-    /// Before whom SIEVE goes on; counted from the oldest.
+    /// Index of SIEVE's hand, counted from the oldest key.
     hand: usize,
 }
 
-/// Whether each request is a hit.
+/// Returns whether each request hits the reference cache.
 fn plainly(rule: Rule, room: usize, requests: &[u32]) -> Vec<bool> {
     let mut plain = Plain::default();
     let ask = |(at, key): (usize, &u32)| match rule {
@@ -69,7 +69,7 @@ impl Plain {
                 _ => 0,
             };
             self.line.remove(at);
-            // Whoever stood behind the newest begins again with the oldest.
+            // A hand that has passed the newest key wraps to the oldest.
             if self.hand == room - 1 {
                 self.hand = 0;
             }
@@ -145,7 +145,7 @@ fn workload(habit: Habit, seed: u64) -> Workload {
     Workload { n_keys: 10_000, zipf: 100, habit, seed }
 }
 
-/// The share of hits over a few seeds, in percent.
+/// Returns each policy's hit ratio in percent, averaged over a few seeds.
 fn shares(habit: Habit) -> Vec<(Rule, Mean)> {
     let caches = || Rule::ALL.map(|rule| (rule, 1_000)).to_vec();
     let runs: Vec<_> = (0..4).map(|seed| job::run(count(workload(habit, seed), 1_000_000, caches()))).collect();
@@ -194,7 +194,7 @@ fn an_emptied_cache_comes_back_or_does_not_as_in_an_independent_simulation() {
     let late = Cures { keeps_late: true, ..Cures::default() };
     let short = Cures { has_short_queue: true, ..Cures::default() };
     let once = Cures { asks_once: true, ..Cures::default() };
-    // Hits before, and good answers in the end, in percent; the latter with their interval, in thousandths.
+    // Warm hit ratio and final success ratio in percent, then the latter's confidence half-width in thousandths.
     let table = [
         (300, Cures::default(), 52, 100, 0),
         (1_000, Cures::default(), 68, 100, 0),
@@ -214,7 +214,7 @@ fn an_emptied_cache_comes_back_or_does_not_as_in_an_independent_simulation() {
         };
         let permille = runs.iter().map(in_time).sum::<u32>() / 6;
         let case = format!("{room}, {cures:?}: {permille} against {expect} % ± {half}");
-        // Six runs have an interval of their own, of about as much, and the figures are rounded.
+        // Six runs have a confidence interval of about the same width, and the figures are rounded.
         assert!(permille.abs_diff(expect * 10) <= 2 * half + 5, "{case}");
         assert!(runs.iter().all(|run| run.warm_ppm.abs_diff(warm * 10_000) < 10_000), "{case}");
     }

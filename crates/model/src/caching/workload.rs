@@ -1,48 +1,49 @@
-//! Which keys are asked for: by Zipf's law, with favourites that stay or change, or with scans in between.
+//! Cache workload generator: Zipf-distributed keys with stable or shifting popularity, or with periodic scans.
 
 use rand_xoshiro::rand_core::Rng;
 
 use crate::maths::zipf;
 use crate::prng::{self, Stream};
 
-/// After so many requests the favourites change, or a scan comes.
+/// Number of requests between popularity shifts or scans.
 pub const PERIOD: u32 = 20_000;
-/// So many of the most popular keys are others then.
+/// Number of most popular keys that a shift replaces.
 pub const FAVOURITES: u32 = 100;
-/// So many requests of a period are a scan: it reads one key after the other, and goes on where the last one ended.
+/// Requests per period that belong to a sequential scan. Each scan continues where the last one ended.
 pub const SCAN: u32 = 4_000;
 
-/// What becomes of the favourites.
+/// Pattern of key popularity over time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Habit {
-    /// They stay.
+    /// Stable popularity.
     Stay,
-    /// Others take their places.
+    /// The most popular keys are replaced periodically.
     Change,
-    /// They stay, but now and then a program reads many keys once.
+    /// Stable popularity, interrupted by sequential scans.
     Scan,
 }
 
-/// Who asks for what.
+/// Parameters of a cache workload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Workload {
-    /// At least one.
+    /// Number of distinct keys, at least 1.
     pub n_keys: u32,
     /// The exponent of Zipf's law in hundredths.
     pub zipf: u16,
+    /// Access pattern.
     pub habit: Habit,
     pub seed: u64,
 }
 
-/// Requests without end.
+/// An endless generator of requested keys.
 pub struct Requests {
     workload: Workload,
-    /// The weights of all ranks up to each.
+    /// Cumulative Zipf weights by rank.
     sums: Vec<u64>,
     /// The key of each rank, from the most popular one.
     keys: Vec<u32>,
     stream: Stream,
-    /// How many there were in this period.
+    /// Number of requests so far in this period.
     at: u32,
     scanned: u32,
 }
@@ -59,7 +60,7 @@ impl Requests {
         Requests { workload, sums, keys: (0..n).collect(), stream, at: 0, scanned: 0 }
     }
 
-    /// The next key that is asked for.
+    /// Returns the next requested key.
     pub fn draw(&mut self) -> u32 {
         self.at += 1;
         if self.at > PERIOD {
@@ -77,7 +78,7 @@ impl Requests {
         self.keys[self.sums.partition_point(|sum| *sum <= drawn)]
     }
 
-    /// Each favourite changes places with any other key.
+    /// Swaps each of the most popular keys with a random key.
     fn change(&mut self) {
         let n = self.keys.len() as u64;
         for rank in 0..FAVOURITES.min(n as u32) {
@@ -87,7 +88,7 @@ impl Requests {
     }
 }
 
-/// A number below a limit, each as likely.
+/// Returns a uniformly random number below `limit`.
 fn below(limit: u64, stream: &mut Stream) -> u64 {
     ((u128::from(stream.next_u64()) * u128::from(limit)) >> 64) as u64
 }

@@ -1,30 +1,30 @@
-//! No acknowledged write is lost: what a client was told is done stays, until somebody who had seen it replaces it.
+//! Durability check: an acknowledged write survives until a write that has seen it replaces it.
 //!
-//! This is durability as clients understand it, and the first thing that Kingsbury's Jepsen tests of databases (from
-//! 2013) looked for: acknowledged writes that are gone.
+//! This is durability as clients understand it. Lost acknowledged writes were the first thing that Kingsbury's Jepsen
+//! tests (from 2013) looked for.
 //!
-//! # What *lost* means
+//! # Definition of *lost*
 //!
-//! A write is lost if others go on without it: at the end of the run no replica that is up holds it or a later write
-//! that *had seen* it. All labs, tables and texts go by this.
+//! A write is lost if the system continues without it: at the end of the run, no live replica stores it or a later
+//! write that *had seen* it. All labs, tables and texts use this definition.
 //!
-//! **A replica that is down holds nothing, if the others go on.** They answer without what only it holds. If a step
-//! starts it again, the write is there again, unless it was replaced meanwhile. The same holds for a hint on a replica
-//! that is down; one on a replica that is up is on its way.
+//! **A crashed replica's data does not count if the others continue**, because they serve requests without it. If a
+//! step restarts the replica, the write is back, unless it was replaced in the meantime. The same applies to a hint on
+//! a crashed replica; a hint on a live replica counts, since it will be handed off.
 //!
-//! **Out of reach is not lost.** Where a majority is needed and down, the others cannot go on. They wait for the
-//! replicas that are down, and the write returns with them. Only the protocol knows when this is so
-//! ([`Protocol::awaited`](crate::protocol::Protocol::awaited)). [`judge`] and [`judge_with`] are not told, and take
-//! every replica that is down for gone for good.
+//! **Unavailable is not lost.** If a majority is required and is down, the others cannot continue. They wait for the
+//! crashed replicas, and the write returns with them. Only the protocol knows when this is the case
+//! ([`Protocol::awaited`](crate::protocol::Protocol::awaited)). [`check`] and [`check_with_origins`] do not have that
+//! information and treat every crash as permanent.
 //!
-//! **What a later write had seen** decides, and not when it was made ([`Sight`]). Two operations are concurrent if
-//! neither knows of the other, however far apart in time (Kleppmann, "Designing Data-Intensive Applications", 2017,
-//! chapter 5). So of two writes that never met, one is lost if the later stamp wins: both clients were told *done*, and
-//! nobody has decided between the two values. And what a deposed leader had confirmed is lost with its log, even if the
-//! new leader takes another write a moment later.
+//! **Causality decides, not time** ([`CausalPast`]). Two operations are concurrent if neither knows about the other,
+//! however far apart they are in time (Kleppmann, "Designing Data-Intensive Applications", 2017, chapter 5). So
+//! last-write-wins loses one of two such writes: both were acknowledged, and no client chose between the values.
+//! Likewise, a write that a deposed leader acknowledged is lost with its log, even if the new leader accepts another
+//! write a moment later.
 //!
-//! An addition, withdrawal or increment undoes what it had not found, however much later it comes. A merged set keeps
-//! each addition whose word is in it.
+//! An add, withdrawal or increment loses any write that it did not read, however much later it runs. A merged set
+//! preserves every add whose element it contains.
 
 use super::write_order::has_effect_of;
 use super::{Kind, Past, Property, Sight, Verdict, Violation};
@@ -33,18 +33,19 @@ use crate::ids::OpId;
 use crate::protocol::{Holding, Origin};
 use crate::tick::Tick;
 
-/// Judges every write that was done, by what each replica holds at the end of the run and whether it is up; for
-/// histories from elsewhere, whose writes have no [`Origin`]s.
+/// Checks every acknowledged write against each replica's final stored values and whether it is up. Use this for
+/// histories without [`Origin`]s.
 pub fn judge(past: &Past<'_>, replicas: &[(Vec<Holding>, bool)], end: Tick) -> Verdict {
     judge_with(past, &[], replicas, end)
 }
 
-/// The same, for protocols that say what each write was made from.
+/// Like [`check`], with the protocol's write provenance.
 pub fn judge_with(past: &Past<'_>, origins: &[Origin], replicas: &[(Vec<Holding>, bool)], end: Tick) -> Verdict {
     judge_awaiting(past, origins, replicas, &[], end)
 }
 
-/// The same, where what is `awaited` returns with the replicas that are down.
+/// Like [`check_with_origins`], but values in `awaited` count as surviving, because they return with the crashed
+/// replicas.
 pub fn judge_awaiting(
     past: &Past<'_>,
     origins: &[Origin],
@@ -67,8 +68,7 @@ pub fn judge_awaiting(
     Verdict::new(Property::NoAckedWriteLost, acked.clone().count(), found.collect())
 }
 
-/// The acknowledged writes that are out of reach: lost if the replicas that are down were gone for good, and kept with
-/// what is `awaited` from them.
+/// Returns the acknowledged writes that are unavailable but not lost: those that survive only in `awaited`.
 pub fn out_of_reach(
     past: &Past<'_>,
     origins: &[Origin],
@@ -86,7 +86,7 @@ pub fn out_of_reach(
     missing(&[]).into_iter().filter(|write| !lost.contains(write)).collect()
 }
 
-/// The different values under the key of a write, hints aside.
+/// Returns the distinct values stored under the write's key, excluding hints.
 fn values(held: &[&Holding], write: &Operation) -> Vec<Value> {
     let mut values = Vec::new();
     for holding in held.iter().filter(|holding| holding.key == write.key && !holding.is_hint) {
@@ -132,8 +132,8 @@ mod tests {
         );
     }
 
-    /// The same with what each write was made from: `o1<o0` found o0, `o1@5` was confirmed by the replicas of those
-    /// bits.
+    /// Like `assert_verdict`, with provenance: `o1<o0` means that o1 was based on o0, and `o1@5` that the replicas in
+    /// bitmask 5 acknowledged o1.
     fn check_with(history: &str, origins: &str, replicas: &str, expect: Expect) {
         let op = |text: &str| OpId(text[1..].parse().expect(text));
         let origin = |text: &str| match text.split_once('@') {

@@ -1,11 +1,11 @@
-//! Available: each request that reaches a replica which stays up is answered.
+//! Availability check: every request that reaches a non-failing replica is served.
 //!
-//! The A of CAP as Gilbert and Lynch define it (2002): "every request received by a non-failing node in the system must
-//! result in a response". So a request that never arrives does not count against the system, nor does one whose replica
-//! crashed before it could answer. A refusal is no answer, nor is a time-out. There is no limit on how long an answer
-//! may take but the client's patience.
+//! This is the A of CAP as Gilbert and Lynch (2002) define it: "every request received by a non-failing node in the
+//! system must result in a response". A request that never arrives does not count against the system, nor does one
+//! whose replica crashed before responding. A refusal or a timeout is not a response. The only limit on latency is the
+//! client timeout.
 //!
-//! Clients see it otherwise: they count all that they asked. [`shares`] tells both.
+//! Clients instead count every request that they sent. [`request_counts`] reports both views.
 
 use super::{Kind, Property, Verdict, Violation};
 use crate::history::{Operation, Outcome};
@@ -13,20 +13,20 @@ use crate::scenario::Action;
 use crate::tick::Tick;
 use crate::trace::{Event, EventKind, Recording};
 
-/// How many requests were answered. Those that were still open when the run ended are in neither.
+/// Counts of requests and responses. Requests still pending at the end of the run are excluded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub struct Shares {
-    /// Requests that clients made.
+    /// Requests that clients sent.
     pub n_asked: usize,
-    /// Those that were answered.
+    /// Sent requests that were served.
     pub n_answered: usize,
-    /// Requests that reached a replica which did not crash before it answered.
+    /// Requests that reached a replica which did not crash before responding.
     pub n_received: usize,
-    /// Those that were answered.
+    /// Received requests that were served.
     pub n_received_answered: usize,
 }
 
-/// Judges every request that reached a replica which stayed up.
+/// Checks every request that reached a non-failing replica.
 pub fn judge(recording: &dyn Recording) -> Verdict {
     let received = received(recording);
     let found = received.iter().filter(|request| !request.outcome.is_answer()).map(|request| {
@@ -36,7 +36,7 @@ pub fn judge(recording: &dyn Recording) -> Verdict {
     Verdict::new(Property::Available, received.len(), found.collect())
 }
 
-/// The shares of requests that were answered.
+/// Counts the requests that were sent, received and served.
 pub fn shares(recording: &dyn Recording) -> Shares {
     let asked: Vec<&Operation> = settled(recording).collect();
     let received = received(recording);
@@ -53,7 +53,7 @@ fn settled(recording: &dyn Recording) -> impl Iterator<Item = &Operation> {
     recording.operations().iter().filter(|request| request.outcome != Outcome::Pending)
 }
 
-/// The requests that arrived at a replica which did not crash before the client had its answer or gave up.
+/// Returns the requests that reached a replica which did not crash before the operation ended.
 fn received(recording: &dyn Recording) -> Vec<&Operation> {
     let crashes: Vec<(u8, Tick)> = recording.events().iter().filter_map(|event| crash(recording, event)).collect();
     let has_crashed = |request: &Operation, from: Tick| {
@@ -63,7 +63,7 @@ fn received(recording: &dyn Recording) -> Vec<&Operation> {
     settled(recording).filter(|request| request.received.is_some_and(|from| !has_crashed(request, from))).collect()
 }
 
-/// Which replica crashed when, if the event is a crash.
+/// Returns the replica and time if the event is a crash.
 fn crash(recording: &dyn Recording, event: &Event) -> Option<(u8, Tick)> {
     let EventKind::Step(step) = event.what else { return None };
     match recording.steps()[usize::from(step)].deed {
@@ -81,7 +81,7 @@ mod tests {
     use crate::trace::Journey;
     use expect_test::{Expect, expect};
 
-    /// A run of which only clients and crashes are known.
+    /// A recording with only a history and crashes.
     struct Seen {
         operations: Vec<Operation>,
         steps: Vec<Step>,
@@ -124,8 +124,8 @@ mod tests {
         }
     }
 
-    /// Judges a history in which client i asks replica i, and all but the requests of `lost` arrive half a millisecond
-    /// later.
+    /// Checks a history in which client i uses replica i. Every request arrives after 0.5 ms, except those indexed by
+    /// `lost`.
     fn check(text: &str, steps: &str, lost: &[usize], expect: Expect) {
         let mut operations = history(text);
         for (place, request) in operations.iter_mut().enumerate() {

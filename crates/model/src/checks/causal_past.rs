@@ -1,30 +1,30 @@
-//! What a write had seen: the writes to the same key in whose place it stands, or on which it builds.
+//! The causal past of a write: the writes to the same key that it supersedes or builds on.
 //!
-//! A write that replaces the value had seen another if
-//! - its client had read or made the other, or
-//! - the replica that took it held the other, and put it in its place ([`Origin::found`]), or
-//! - the other was done before, and a replica that confirmed it had confirmed the other too
-//!   ([`Origin::confirmed_by`]). Two majorities always have one in common.
+//! An overwrite has seen another write if
+//! - its client had read or made the other write, or
+//! - its coordinator stored the other write and replaced it ([`Origin::found`]), or
+//! - the other write completed first and some replica acknowledged both ([`Origin::confirmed_by`]), as is always the
+//!   case for two majorities.
 //!
-//! Additions, withdrawals and increments build on what they found, whoever asked for them.
+//! Adds, withdrawals and increments build on the value that they read, whichever client sent them.
 //!
-//! Where a protocol says nothing of a write, it has seen what its answer says that it found, and everything that was
-//! done before it began: a history alone does not tell more.
+//! A write without provenance is assumed to have seen the values in its response and every write that completed before
+//! it began, because a history alone reveals no more.
 
 use super::Past;
 use crate::history::{Command, Operation};
 use crate::ids::OpId;
 use crate::protocol::Origin;
 
-/// A history with what its writes were made from.
+/// The "had seen" relation between the writes of a history.
 pub struct Sight<'a> {
     past: &'a Past<'a>,
-    /// Of each operation. One may have several: a request that is copied may be done twice, in vain.
+    /// Origins by operation. A duplicated request may run twice and so have several.
     origins: Vec<Vec<&'a Origin>>,
 }
 
 impl<'a> Sight<'a> {
-    /// `origins` are those of all replicas, the ones that are down included.
+    /// Builds the relation. `origins` must come from all replicas, including those that are down.
     pub fn of(past: &'a Past<'a>, origins: &'a [Origin]) -> Sight<'a> {
         let mut of = vec![Vec::new(); past.operations.len()];
         for origin in origins {
@@ -35,13 +35,13 @@ impl<'a> Sight<'a> {
         Sight { past, origins: of }
     }
 
-    /// The writes that a write had seen, not those that these had seen in turn.
+    /// Returns the writes that `write` had seen directly.
     pub fn seen(&self, write: &Operation) -> Vec<OpId> {
         let replaces = matches!(write.action, Command::Write(_));
         let older = || self.past.writes_to(write).map(|old| old.id);
         let origins = &self.origins[write.id.0 as usize];
         if origins.is_empty() {
-            // What an addition or withdrawal without an answer found is not known.
+            // The value read by an add or withdrawal without a response is unknown.
             let is_blind = replaces || !write.outcome.is_answer();
             let found = write.outcome.seen().iter().map(|seen| seen.write);
             return found.chain(older().filter(|old| is_blind && self.past.is_newer(write.id, *old))).collect();
@@ -51,14 +51,14 @@ impl<'a> Sight<'a> {
         found.chain(known).chain(older().filter(|old| replaces && self.has_met(write.id, *old))).collect()
     }
 
-    /// Whether the old write was done before the new one began, and a replica has confirmed both.
+    /// Returns whether `old` completed before `new` began and some replica acknowledged both.
     fn has_met(&self, new: OpId, old: OpId) -> bool {
         let confirmed_by =
             |write: OpId| self.origins[write.0 as usize].iter().fold(0, |all, origin| all | origin.confirmed_by);
         confirmed_by(new) & confirmed_by(old) != 0 && self.past.is_done_before(old, new)
     }
 
-    /// For each operation whether one of these is it, or had seen it, or had seen one that had, and so on.
+    /// Returns, for each operation, whether it is one of `from` or in their transitive causal past.
     pub fn reach(&self, from: impl IntoIterator<Item = OpId>) -> Vec<bool> {
         let mut reached = vec![false; self.past.operations.len()];
         let mut open: Vec<OpId> = from.into_iter().collect();

@@ -1,44 +1,43 @@
-//! Consistent prefix: whoever sees an effect sees its causes.
+//! Consistent prefix check: a client that sees an effect also sees its causes.
 //!
-//! If writes follow from each other, whoever reads them sees them in that order (Terry, "Replicated data consistency
-//! explained through baseball", 2013, who asks for it of all writes; of those that follow from each other Kleppmann's
-//! "Designing Data-Intensive Applications", 2017, chapter 5, tells the story of an answer that is seen before its
-//! question). It is broken when a client reads one key, and then finds another key older than what the writer of the
-//! first had seen or made before. A replica whose keys are applied in different orders can do that, and so can two
-//! replicas of which one is behind.
+//! Readers must see causally related writes in order. Terry ("Replicated data consistency explained through
+//! baseball", 2013) requires this of all writes; Kleppmann ("Designing Data-Intensive Applications", 2017, chapter 5)
+//! illustrates the causal case with an answer that is seen before its question. The property is violated when a client
+//! reads one key and then finds another key older than the first key's writer had seen or written. That can happen on a
+//! replica that applies keys out of order, or across two replicas of which one lags.
 //!
-//! What a write follows from is all that its client had read or made until then, under any key, and what those writes
-//! follow from in turn. A read that goes back under one key is [`super::monotonic_reads`]' affair.
+//! A write's causes are everything that its client had read or written under any key, and their causes in turn. Reads
+//! that go back in time on a single key are covered by [`super::monotonic_reads`].
 
 use super::write_order::has_read;
 use super::{Kind, Past, Property, Verdict, Violation};
 use crate::history::Operation;
 use crate::ids::OpId;
 
-/// A set of operations, a bit for each.
+/// A bit set of operations.
 #[derive(Clone, Default)]
 struct Set(Vec<u64>);
 
-/// What a client knows at a moment of its session.
+/// A client's causal knowledge at one point in its session.
 #[derive(Default)]
 struct Mind {
-    /// The writes that it has read or made, and those that they follow from.
+    /// The writes that it has read or made, and their causes.
     known: Set,
-    /// The writes that what it has read of other keys follows from.
+    /// The causes of values that it has read, where the cause is under a different key than the read.
     causes_seen: Set,
-    /// Each of them with the read that told so.
+    /// Each of `causes_seen`, paired with the read that revealed it.
     tellers: Vec<(OpId, OpId)>,
-    /// What it did last, and has not taken in yet.
+    /// Its latest operation, which has not been incorporated yet.
     last: Option<OpId>,
 }
 
-/// Judges every read of a client that had read an effect of writes to the key. The witnesses are the earlier read and
+/// Checks every read by a client that has seen an effect of writes to that key. The witnesses are the earlier read and
 /// the newest of those writes that the read missed.
 pub fn judge(past: &Past<'_>) -> Verdict {
     let mut n_judged = 0;
     let mut found = Vec::new();
     let mut minds: Vec<Mind> = Vec::new();
-    // For each operation that writes, what it follows from.
+    // The causes of each write, indexed by operation.
     let mut causes: Vec<Set> = Vec::new();
     for operation in past.operations {
         let client = usize::from(operation.client);
@@ -82,7 +81,7 @@ impl Mind {
         }
     }
 
-    /// The writes to the key of a read that its client has to see, as far as other keys tell.
+    /// Returns the writes to the read's key that the client must see, given what it has read under other keys.
     fn causes<'a>(&self, past: &Past<'a>, read: &Operation) -> Vec<&'a Operation> {
         let causes = self.tellers.iter().filter_map(|(cause, _)| past.get(*cause));
         causes.filter(|cause| cause.key == read.key).collect()
@@ -119,7 +118,7 @@ impl Set {
         Set(self.0.iter().zip(others).map(|(bits, others)| bits & !others).collect())
     }
 
-    /// Adds what an operation has read, and what that follows from.
+    /// Adds the writes that an operation read, and their causes.
     fn add_seen(&mut self, operation: &Operation, causes: &[Set]) {
         for seen in operation.outcome.seen().iter().filter(|_| has_read(operation)) {
             self.insert(seen.write);

@@ -1,9 +1,9 @@
-//! Converged: in the end all replicas serve the same.
+//! Convergence check: at the end of the run, all replicas serve the same values.
 //!
-//! Eventual consistency, judged at one moment: "if no new updates are made to the object, eventually all accesses will
-//! return the last updated value" (Vogels 2009). A run says so only if it is over, its network healed, and its
-//! background had time to work; while the cut lasts, this says who differs and promises nothing. Replicas that are down
-//! serve nothing, and a hint is not served. Several values (siblings) are the same if they are the same set.
+//! This is eventual consistency, checked at one instant: "if no new updates are made to the object, eventually all
+//! accesses will return the last updated value" (Vogels 2009). The verdict is meaningful only after the network has
+//! healed and background repair has had time to run. During a partition it merely shows which replicas differ. Crashed
+//! replicas and hints serve nothing. Siblings are compared as sets.
 
 use super::{Kind, Property, Served, Verdict, Violation};
 use crate::history::Value;
@@ -11,9 +11,10 @@ use crate::ids::Word;
 use crate::protocol::Holding;
 use crate::tick::Tick;
 
-/// Judges every key by what these replicas hold at the end of the run, all of which are to keep a copy of it. The
-/// witnesses are the first replica that is up and the first one that differs from it. A single one always agrees with
-/// itself, so then nothing is judged.
+/// Checks every key against the final stored values of `replicas`, all of which should store it.
+///
+/// The witnesses are the first live replica and the first one that differs from it. Nothing is checked if fewer than
+/// two replicas are up.
 pub fn judge(replicas: &[(Vec<Holding>, bool)], end: Tick) -> Verdict {
     let has_two = replicas.iter().filter(|(_, is_up)| *is_up).count() > 1;
     let keys = if has_two { keys(replicas) } else { Vec::new() };
@@ -29,7 +30,7 @@ pub fn judge(replicas: &[(Vec<Holding>, bool)], end: Tick) -> Verdict {
     Verdict::new(Property::Converged, keys.len(), found.collect())
 }
 
-/// The keys that are served, by first appearance.
+/// Returns the served keys in order of first appearance.
 fn keys(replicas: &[(Vec<Holding>, bool)]) -> Vec<Word> {
     let mut keys = Vec::new();
     for (holdings, _) in replicas.iter().filter(|(_, is_up)| *is_up) {

@@ -1,29 +1,36 @@
-//! Linearizable: the whole looks like one copy on which each operation takes effect at once, at some moment between its
-//! invocation and its answer (Herlihy and Wing 1990).
+//! Linearizability checker: Wing and Gong's search with Lowe's memoisation.
 //!
-//! Each key is a register of its own, and a history is linearizable if each key's is (the same paper calls this
-//! locality). What counts is what clients saw, by value: a read saw exactly the register's value; an addition or a
-//! withdrawal saw the value that it changed; a withdrawal that was declined saw too little. A refused operation has no
-//! effect. One that failed, timed out or is pending has its effect at any time after its invocation, or never.
+//! A history is linearizable if it could come from a single copy on which each operation takes effect atomically, at
+//! some instant between its invocation and its response (Herlihy and Wing 1990).
 //!
-//! # The search
+//! Each key is a separate register, and a history is linearizable if each key's history is (locality, in the same
+//! paper). Operations are compared by value: a read saw exactly the register's value, an add or withdrawal saw the
+//! value that it modified, and a declined withdrawal saw an insufficient balance. A refused operation has no effect. An
+//! indeterminate one (failed, timed out or pending) takes effect at any time after its invocation, or never.
 //!
-//! Wing and Gong 1993, with the memory of Lowe 2017 ("Testing for linearizability"): put the operations in an order one
-//! by one. Next may be any whose turn it can be: nothing that is not yet placed was answered before it began. If none
-//! fits, go back. A place in the search is which operations are placed, and what the register holds then; what has been
-//! tried from there need not be tried again. Three savings lose nothing:
+//! # Algorithm
 //!
-//! - What changes nothing, such as a read, is placed as soon as it fits: to place it later could not help what follows.
-//! - A write without an answer whose value nobody saw is left out, unless additions or withdrawals without an answer
-//!   might build on it.
-//! - All operations before the first one that is not placed are placed; one word of bits says which of the others are.
+//! The backtracking search of Wing and Gong 1993, with the memoisation of Lowe 2017 ("Testing for linearizability"),
+//! linearizes operations one at a time. An operation is a candidate if no unlinearized operation returned before it was
+//! invoked. A configuration is the set of linearized operations plus the register's value, and each is explored only
+//! once. Three optimisations preserve completeness:
 //!
-//! # What is left out
+//! - An operation that changes nothing, such as a read, is linearized as soon as it fits. Postponing it cannot help.
+//! - An indeterminate write whose value was never read is dropped, unless an indeterminate add or withdrawal might
+//!   build on it.
+//! - The linearized set is stored as a prefix length plus one 64-bit mask for the operations after the prefix.
 //!
-//! What a write says that it found is not judged: clients ask for a write in order not to care.
+//! A violation is explained by the longest prefix that can be linearized and the operation that then does not fit, or
+//! by a simple pair of witnesses if there is one. The tests compare verdicts with the checkers of stateright and
+//! todc-utils on random histories.
 //!
-//! The search is NP-complete (Gibbons and Korach 1997), so it has limits, and the verdict then is *undecided*: at most
-//! [`OPEN_MAX`] operations of a key at once, as many writes without an answer, and [`SPOTS_MAX`] places.
+//! # Limits
+//!
+//! The previous value that an overwrite reports is not checked, because its client does not depend on it.
+//!
+//! The problem is NP-complete (Gibbons and Korach 1997), so the search is bounded. The verdict is *undecided* if a key
+//! has more than [`OPEN_MAX`] concurrent operations, more than that many indeterminate writes, or more than
+//! [`CONFIGS_MAX`] configurations.
 
 use super::write_order::{has_read, is_before};
 use super::{Explanation, Finding, Kind, Past, Property, Reason, Verdict, Violation};
@@ -32,23 +39,23 @@ use crate::history::{Command, Operation, Outcome, Seen, Value};
 use crate::ids::{OpId, Word};
 use crate::tick::Tick;
 
-/// The most operations of a key between the first one that is not yet placed and the last one whose turn it can be.
+/// Maximum window per key, from the first unlinearized operation to the last candidate.
 pub const OPEN_MAX: usize = 64;
-/// The most places of the search, for each key.
+/// Maximum number of configurations to explore per key.
 pub const SPOTS_MAX: usize = 50_000;
 
-/// What the search for an order of a key's operations came to.
+/// The result of searching for a linearization of one key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Search {
-    /// This order explains what everybody saw; operations without an answer that had no effect are not in it.
+    /// A valid linearization. It omits indeterminate operations that had no effect.
     Order(Vec<OpId>),
-    /// There is none.
+    /// The history is not linearizable.
     NoOrder(Violation),
-    /// It was given up.
+    /// The search reached a limit.
     GaveUp,
 }
 
-/// Judges every key; each that has no order is one violation.
+/// Checks every key, and reports one violation for each that is not linearizable.
 pub fn judge(past: &Past<'_>) -> Verdict {
     let mut found = Vec::new();
     let mut has_given_up = false;
@@ -67,7 +74,7 @@ pub fn judge(past: &Past<'_>) -> Verdict {
     verdict
 }
 
-/// The keys, by first appearance.
+/// Returns the keys in order of first appearance.
 pub fn keys(past: &Past<'_>) -> Vec<Word> {
     let mut keys = Vec::new();
     for operation in past.operations {
@@ -78,7 +85,7 @@ pub fn keys(past: &Past<'_>) -> Vec<Word> {
     keys
 }
 
-/// Looks for an order of a key's operations.
+/// Searches for a linearization of one key's operations.
 pub fn search(past: &Past<'_>, key: Word) -> Search {
     let mut register = Register::new(past, key);
     if register.loose.len() > OPEN_MAX {
@@ -94,46 +101,46 @@ pub fn search(past: &Past<'_>, key: Word) -> Search {
     }
 }
 
-/// A place in the search.
+/// A configuration of the search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 struct Spot {
-    /// How many of the firm operations are placed without a gap.
+    /// Length of the linearized prefix of the completed operations.
     base: usize,
-    /// Which of the firm ones from there on are placed; the first one is not.
+    /// Bitmask of the linearized completed operations from `base` on. Bit 0 is always clear.
     placed: u64,
-    /// Which of the loose ones are placed.
+    /// Bitmask of the linearized indeterminate operations.
     used: u64,
-    /// What the register holds, by its place among the states.
+    /// The register's value, as an index into `states`.
     state: usize,
 }
 
-/// What may come next.
+/// A candidate for the next operation in the linearization.
 #[derive(Clone, Copy, Debug)]
 enum Choice {
-    /// The firm operation so far from the base.
+    /// The completed operation at this offset from `base`.
     Firm(usize),
     Loose(usize),
 }
 
-/// A place with what is still to be tried there.
+/// A backtracking stack frame: a configuration and its untried candidates.
 struct Frame {
     spot: Spot,
-    /// How many operations are in order at this place.
+    /// Length of the linearization at this configuration.
     n_ordered: usize,
-    /// The last one is next.
+    /// Candidates, tried from last to first.
     choices: Vec<Choice>,
 }
 
-/// The search for one key.
+/// State of the search for one key.
 struct Register<'a> {
-    /// The operations that were answered, by invocation.
+    /// Operations with a definite response, in invocation order.
     firm: Vec<&'a Operation>,
-    /// Those that may have had an effect.
+    /// Writes that may or may not have taken effect.
     loose: Vec<&'a Operation>,
     states: Vec<Option<Value>>,
     order: Vec<OpId>,
     tried: Spots,
-    /// The place with the most firm operations in order, their number, and the order.
+    /// The configuration with the most completed operations linearized, their number, and the linearization.
     deepest: (Spot, usize, Vec<OpId>),
     is_too_wide: bool,
 }
@@ -164,7 +171,7 @@ impl<'a> Register<'a> {
         }
     }
 
-    /// Whether there is an order, which then is in `order`; none if the search was given up.
+    /// Returns whether a linearization exists, leaving it in `order`, or `None` if a limit was reached.
     fn run(&mut self) -> Option<bool> {
         let mut frames = Vec::new();
         let start = self.settle(Spot::default());
@@ -191,7 +198,7 @@ impl<'a> Register<'a> {
         Some(false)
     }
 
-    /// Goes to a place, if it is new.
+    /// Pushes a frame for the configuration unless it was already visited.
     fn enter(&mut self, spot: Spot, frames: &mut Vec<Frame>) {
         if !self.tried.insert(spot) {
             return;
@@ -202,7 +209,7 @@ impl<'a> Register<'a> {
         }
         let mut choices: Vec<Choice> = self.open_loose(spot).map(Choice::Loose).collect();
         let open = self.open_firm(spot);
-        // What was answered first is tried first: it most likely came first.
+        // Try the operation that returned first before the others, since it most likely took effect first.
         let n_loose = choices.len();
         for at in open {
             let end = |at: usize| self.firm[spot.base + at].returned;
@@ -213,7 +220,7 @@ impl<'a> Register<'a> {
         frames.push(Frame { spot, n_ordered: self.order.len(), choices });
     }
 
-    /// The firm operations whose turn it can be, from the base.
+    /// Returns the completed operations that can be linearized next, as offsets from `base`.
     fn open_firm(&mut self, spot: Spot) -> Vec<usize> {
         let mut waiting: Vec<&Operation> = Vec::new();
         let mut open = Vec::new();
@@ -238,7 +245,7 @@ impl<'a> Register<'a> {
         open
     }
 
-    /// The loose operations whose turn it can be.
+    /// Returns the indeterminate operations that can be linearized next.
     fn open_loose(&self, spot: Spot) -> impl Iterator<Item = usize> {
         let is_placed = move |at: usize| at < OPEN_MAX && spot.placed >> at & 1 == 1;
         let firm = self.firm[spot.base..].iter().enumerate().filter(move |(at, _)| !is_placed(*at));
@@ -250,7 +257,7 @@ impl<'a> Register<'a> {
         unused.filter(move |(_, operation)| !waits(operation)).map(|(at, _)| at)
     }
 
-    /// Places all that fits and changes nothing.
+    /// Linearizes every candidate that fits and leaves the register unchanged.
     fn settle(&mut self, mut spot: Spot) -> Spot {
         loop {
             let open = self.open_firm(spot);
@@ -264,7 +271,7 @@ impl<'a> Register<'a> {
         }
     }
 
-    /// The place after an operation, if it fits; a loose one must change something.
+    /// Returns the configuration after linearizing `choice`, if it fits. An indeterminate write must change the value.
     fn place(&mut self, spot: Spot, choice: Choice) -> Option<Spot> {
         let operation = match choice {
             Choice::Firm(at) => self.firm[spot.base + at],
@@ -292,7 +299,7 @@ impl<'a> Register<'a> {
         }
     }
 
-    /// Takes note that a firm operation is placed.
+    /// Marks a completed operation as linearized.
     fn mark(&mut self, mut spot: Spot, at: usize) -> Spot {
         self.order.push(self.firm[spot.base + at].id);
         spot.placed |= 1 << at;
@@ -310,7 +317,7 @@ impl<'a> Register<'a> {
         })
     }
 
-    /// Why there is no order: where the longest beginning stops, and the simplest witnesses.
+    /// Explains a failed search by its longest linearizable prefix and the simplest witnesses.
     fn explain(&mut self, past: &Past<'_>) -> Option<Violation> {
         let (spot, _, order) = std::mem::take(&mut self.deepest);
         let open = self.open_firm(spot);
@@ -332,7 +339,7 @@ impl<'a> Register<'a> {
         Some(Violation { at, operations, kind: Kind::NotLinearizable(explanation) })
     }
 
-    /// What is wrong with what an operation saw, if one or two operations show it.
+    /// Returns why the value that `read` saw is impossible, if one or two operations suffice to show it.
     fn reason(&self, past: &Past<'_>, read: &Operation) -> Option<(Reason, Vec<OpId>)> {
         if !has_read(read) {
             return None;
@@ -356,7 +363,7 @@ impl<'a> Register<'a> {
         changes(&read).then(|| (Reason::SameBefore, vec![read.id, other.id]))
     }
 
-    /// Whether no other write puts the value that was seen, so that to see it is to see this write.
+    /// Returns whether no other write stores the value read, so that the value identifies its write.
     fn is_clear(&self, read: &Operation) -> bool {
         let is_other_source = |operation: &Operation, seen: &Seen| match &operation.action {
             Command::Write(value) => operation.id != seen.write && *value == seen.value,
@@ -374,7 +381,7 @@ fn earlier(left: Option<Tick>, right: Option<Tick>) -> Option<Tick> {
     }
 }
 
-/// Whether an operation that was answered could have seen what it saw.
+/// Returns whether a completed operation's response is consistent with the register's value.
 fn fits(operation: &Operation, state: &Option<Value>) -> bool {
     if !has_read(operation) {
         return true;
@@ -388,7 +395,7 @@ fn fits(operation: &Operation, state: &Option<Value>) -> bool {
     is_seen && is_declined == (operation.action.is_write() && !operation.outcome.is_done())
 }
 
-/// Whether the operation replaced the one value that it saw by another one.
+/// Returns whether the operation read a single value and replaced it with a different one.
 fn changes(operation: &&Operation) -> bool {
     let before = match operation.outcome.seen() {
         [] => None,
@@ -399,7 +406,7 @@ fn changes(operation: &&Operation) -> bool {
     operation.outcome.is_done() && after.is_some() && after.as_ref() != before
 }
 
-/// The places that were tried: a table of spots by hash, of which at most half is used.
+/// A set of visited configurations: an open-addressing hash table that is at most half full.
 #[derive(Default)]
 struct Spots {
     table: Vec<Option<Spot>>,
@@ -407,7 +414,7 @@ struct Spots {
 }
 
 impl Spots {
-    /// Takes note of a place, and says whether it is new.
+    /// Inserts a configuration and returns whether it was new.
     fn insert(&mut self, spot: Spot) -> bool {
         if self.n * 2 >= self.table.len() {
             let size = (self.table.len() * 2).max(64);
@@ -426,7 +433,7 @@ impl Spots {
         is_new
     }
 
-    /// Where it stands, or would.
+    /// Returns the configuration's slot, or the free slot where it belongs (linear probing).
     fn seek(&self, spot: Spot) -> usize {
         let mask = self.table.len() - 1;
         let mut hash: u64 = 0;
@@ -452,7 +459,7 @@ mod tests {
         expect.assert_eq(&violations(history, judge));
     }
 
-    /// The order of the first key, or the explanation.
+    /// Asserts the first key's linearization, or the explanation of why there is none.
     fn check_search(text: &str, expect: Expect) {
         let operations = history(text);
         let past = Past::of(&operations);

@@ -1,8 +1,9 @@
-//! What *lost* means, once more and by other means, against the check's verdict in all states that small clusters
-//! reach: every order of arrival, with and without a replica that crashes for good at any moment.
+//! Test oracle for the lost-write check: an independent implementation of *lost*, compared with the check in every
+//! state that small clusters can reach. That covers every message ordering, with and without a permanent crash at any
+//! point.
 //!
-//! The check goes by what protocols say of their writes. Here somebody looks on: an [`Observed`] replica notes what it
-//! held whenever a write was new to it.
+//! The check relies on the provenance that protocols report. The oracle instead instruments them: an [`Instrumented`]
+//! replica records what it stored just before each write reached it.
 
 use std::cell::Cell;
 use std::collections::BTreeSet;
@@ -26,19 +27,19 @@ use crate::scenario::{Action, Step, parse_steps};
 use crate::tick::Tick;
 use crate::world::{Setup, run};
 
-/// A protocol that somebody looks on to, whose replicas never return from a crash.
+/// A protocol wrapper that observes its replicas' stored values. Crashes are permanent.
 struct Observed<P>(P);
 
 #[derive(Clone, Debug)]
 struct Watched<R> {
     replica: R,
     is_alive: bool,
-    /// For each write, once it is here: what the replica held right before.
+    /// For each write that has reached the replica, the writes that it stored just before.
     before: Vec<(OpId, Vec<OpId>)>,
 }
 
 impl<P: Protocol> Observed<P> {
-    /// Lets the replica do something, if it is alive, and looks what is new.
+    /// Runs a handler if the replica is alive, and records any newly stored writes.
     fn watch(
         &self,
         watched: &mut Watched<P::Replica>,
@@ -110,7 +111,7 @@ impl<P: Protocol> Protocol for Observed<P> {
     }
 }
 
-/// The same history, with what each write's client had read or made before, as a run notes it.
+/// Returns the history with each operation's `after` filled in, as the simulator does.
 fn remembered(history: &[Operation]) -> Vec<Operation> {
     let mut history = history.to_vec();
     for at in 0..history.len() {
@@ -126,10 +127,10 @@ fn remembered(history: &[Operation]) -> Vec<Operation> {
     history
 }
 
-/// What a write had seen besides what its client knew, in the cluster as it is now.
+/// Returns the writes that a write had seen on the servers, in addition to those its client knew.
 type Seen<P> = fn(&P, &[Operation], &[&Watched<<P as Protocol>::Replica>], &Operation) -> Vec<OpId>;
 
-/// The acknowledged writes that no replica which is alive holds, nor a write that had seen them.
+/// Returns the acknowledged writes such that no live replica stores them or a write that had seen them.
 fn lost<P: Protocol>(
     protocol: &P,
     history: &[Operation],
@@ -151,12 +152,12 @@ fn lost<P: Protocol>(
     acked.filter(|write| !kept.contains(write)).collect()
 }
 
-/// What a replica held right before it held a write.
+/// Returns the writes that a replica stored just before it stored `write`.
 fn held_before<R>(watched: &Watched<R>, write: &Operation) -> Vec<OpId> {
     watched.before.iter().filter(|(new, _)| *new == write.id).flat_map(|(_, before)| before.clone()).collect()
 }
 
-/// Compares the verdict in all states in which nothing is on its way. Says in how many something is lost.
+/// Compares check and oracle in every quiescent state. Returns the number of states with a lost write.
 fn check<P>(protocol: P, scripts: &str, [n_losses, n_timers, n_crashes]: [u8; 3], seen: Seen<P>) -> usize
 where
     P: Protocol<Replica: Debug, Message: Debug, Timer: Debug + Clone>,
@@ -183,7 +184,7 @@ where
     n_lost
 }
 
-/// Holds the verdict against the definition; returns how many writes are lost.
+/// Asserts that check and oracle agree, and returns the number of lost writes.
 fn compare<P: Protocol>(
     observed: &Observed<P>,
     history: &[Operation],
@@ -199,11 +200,11 @@ fn compare<P: Protocol>(
     expect.len()
 }
 
-/// Two clients of two replicas; a third write by one who may have seen the others.
+/// Two clients write through different replicas; a third write may have seen both.
 const WRITES: &str = "write c0 r0 x=1\nwrite c1 r1 x=2, write c1 r2 x=3";
 const READ_BETWEEN: &str = "write c0 r0 x=1\nread c1 r1 x, write c1 r2 x=2";
 
-/// Without a leader the coordinator takes a write; and two majorities have a replica in common.
+/// Leaderless: a write sees what its coordinator stored, and earlier writes if write quorums overlap.
 fn seen_without_leader(
     protocol: &Leaderless,
     history: &[Operation],
@@ -221,7 +222,7 @@ fn seen_without_leader(
     seen
 }
 
-/// Of several leaders the one that was asked takes a write.
+/// Multi-leader: a write sees what its own leader stored.
 fn seen_by_own_leader(
     _: &MultiLeader,
     _: &[Operation],
@@ -231,7 +232,7 @@ fn seen_by_own_leader(
     held_before(replicas[usize::from(write.replica)], write)
 }
 
-/// With one leader a write has seen all that stands before it in the log.
+/// Single leader: a write sees everything before it in the log.
 fn seen_in_log(
     _: &SingleLeader,
     _: &[Operation],
@@ -242,7 +243,7 @@ fn seen_in_log(
     logs.filter_map(|log| Some(log[..log.iter().position(|op| *op == write.id)?].to_vec())).flatten().collect()
 }
 
-/// Where a majority agrees there is one order for all: whatever was done is in it.
+/// Consensus: all writes are totally ordered, so every acknowledged write is accounted for.
 fn seen_by_majority(
     _: &Consensus,
     history: &[Operation],
@@ -295,9 +296,9 @@ fn where_a_majority_agrees_no_crash_loses_anything() {
     assert_eq!(check(CONSENSUS, READ_BETWEEN, [0, 0, 1], seen_by_majority), 0);
 }
 
-// Whole runs, with real delays.
+// Full simulations with latency.
 
-/// A scenario of three clients at three replicas: reads and writes, replicas cut off and back, one that dies.
+/// Generates scenarios for three clients and three replicas: reads, writes, partitions, heals and at most one crash.
 fn scenario() -> impl Strategy<Value = String> {
     let step = (0u8..12, 0u8..3, 1u64..40).prop_map(|(kind, who, pause)| (kind, who, pause));
     prop::collection::vec(step, 4..20).prop_map(|steps| {
@@ -321,7 +322,7 @@ fn scenario() -> impl Strategy<Value = String> {
     })
 }
 
-/// Runs a scenario and compares; returns how many writes are lost.
+/// Runs a scenario, compares check and oracle, and returns the number of lost writes.
 fn run_and_compare<P: Protocol>(protocol: P, steps: &str, seed: u64, seen: Seen<P>) -> usize {
     let (steps, bad) = parse_steps(steps);
     assert_eq!(bad, []);

@@ -1,21 +1,21 @@
-//! What a system promises its clients, judged from what they saw: a property a file, each with its source, and with the
-//! operations that show where it breaks.
+//! Consistency, durability and availability checks. Each module defines one property, cites its source and reports the
+//! operations that violate it.
 //!
-//! A check reads the [history](crate::history) and, where the property is about what is left in the end, what the
-//! replicas hold. It never reads how a protocol works, so that one check judges all of them. A [`Violation`] names its
-//! witnesses, and when it could first be seen.
+//! A check reads the client [history](crate::history) and, for properties of the final state, the replicas' stored
+//! values. It knows nothing about the protocol, so one check serves them all. A [`Violation`] names its witness
+//! operations and the time at which it became observable.
 //!
-//! # Notation
+//! # Terminology
 //!
-//! An operation is a span of time, from its invocation to its answer. One is *before* another if it was answered before
-//! the other was invoked; two are *concurrent* if neither is before the other. A write without an answer (it failed,
-//! timed out, or is pending) may have its effect at any time after its invocation or never, so that it is before
-//! nothing. [`Past`] says which writes are newer than which.
+//! An operation spans the time from its invocation to its response. One operation *precedes* another if it returned
+//! before the other was invoked; two are *concurrent* if neither precedes the other. An indeterminate write (failed,
+//! timed out or pending) may take effect at any time after its invocation, or never, so it precedes nothing.
+//! [`WriteOrder`] determines which writes are newer than which.
 //!
-//! # Left out
+//! # Not checked
 //!
-//! Writes follow reads and monotonic writes, the other two guarantees of Terry et al. 1994: clients cannot tell them
-//! apart from luck where a write replaces the whole value.
+//! Writes-follow-reads and monotonic writes, the other two session guarantees of Terry et al. 1994. When a write
+//! replaces the whole value, clients cannot distinguish them from chance.
 
 pub mod acked_write_lost;
 pub mod availability;
@@ -47,27 +47,27 @@ use crate::scenario::ms;
 use crate::tick::Tick;
 use crate::trace::Recording;
 
-/// What can be promised, in the order in which people ask.
+/// A guarantee that can be checked, in display order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Property {
-    /// What a client was told is written stays until somebody who had seen it replaces it.
+    /// Durability: an acknowledged write survives until a write that has seen it replaces it.
     NoAckedWriteLost,
-    /// A read returns the last completed write or a concurrent one.
+    /// Regular register: a read returns the last completed write or a concurrent one.
     NoStaleRead,
     /// A client sees its own writes.
     ReadYourWrites,
-    /// What a client reads never goes back in time.
+    /// A client's reads never go back in time.
     MonotonicReads,
-    /// The whole looks like one copy that changes at once.
+    /// The system behaves like a single copy on which each operation takes effect atomically.
     Linearizable,
-    /// In the end all replicas serve the same.
+    /// Eventual consistency: all replicas end up serving the same values.
     Converged,
-    /// Each request that reaches a replica which stays up is answered.
+    /// Every request that reaches a non-failing replica gets a response.
     Available,
-    /// Whoever sees an effect sees its causes.
+    /// A client that sees an effect also sees its causes.
     ConsistentPrefix,
-    /// No two replicas take writes at the same time.
+    /// No split brain: two replicas never acknowledge writes as leaders at the same time.
     OneLeader,
 }
 
@@ -76,84 +76,84 @@ pub enum Property {
 pub enum Finding {
     Holds,
     Violated,
-    /// The search was given up: too much happened at once.
+    /// The check reached its search limit because too many operations were concurrent.
     Undecided,
 }
 
-/// What a check found.
+/// The result of checking one property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
     pub property: Property,
     pub finding: Finding,
-    /// How many things were judged: writes, reads, operations, keys or requests. With 0 the property holds for want of
-    /// anything that could break it.
+    /// Number of items checked (writes, reads, operations, keys or requests). If it is 0, the property holds vacuously.
     pub n_judged: usize,
-    /// By time, first the one that was visible first.
+    /// Violations, ordered by the time they became observable.
     pub violations: Vec<Violation>,
 }
 
-/// Where a property is broken.
+/// A violation of a property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violation {
-    /// When it could first be seen.
+    /// Time at which it became observable.
     pub at: Tick,
-    /// The witnesses, in the order that [`Kind`] says; first the operation that went wrong.
+    /// The witnesses, in the order documented on [`ViolationKind`]. The offending operation comes first.
     pub operations: Vec<OpId>,
     pub kind: Kind,
 }
 
-/// How a property is broken.
+/// The kind of a violation. Each variant lists its witnesses in brackets.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// `[write]` was done, and no replica that is up holds it or a write that had seen it; they hold these values.
+    /// `[write]` was acknowledged, but no live replica stores it or a write that had seen it. They store `held`
+    /// instead.
     AckedWriteLost { held: Vec<Value> },
-    /// `[read, write]`: the write was done before the read began, and the read returned something older.
+    /// `[read, write]`: the write completed before the read began, but the read returned an older value.
     StaleRead,
-    /// `[read, write]`, both of one client: the same, with the client's own write.
+    /// `[read, write]`: a stale read that missed the same client's own write.
     ReadYourWrites,
-    /// `[read, earlier read]`, both of one client: the later one returned something older.
+    /// `[read, earlier read]` by one client: the later read returned an older value.
     MonotonicReads,
-    /// The witnesses are those of the [`Reason`].
+    /// The [`Reason`] documents the witnesses.
     NotLinearizable(Explanation),
     /// `[]`: these replicas serve different values.
     Diverged { key: Word, left: Served, right: Served },
-    /// `[request]` reached a replica that stayed up, and got no answer.
+    /// `[request]` reached a replica that stayed up, but was not served.
     Unanswered,
-    /// `[read, earlier read, write]`, the reads of one client: what the earlier one returned follows from the write,
-    /// and the later one returned something older than that.
+    /// `[read, earlier read, write]`, with both reads by one client: the earlier read returned a value that causally
+    /// depends on the write, but the later read missed the write.
     ConsistentPrefix,
-    /// `[write, other write]` were acknowledged by these replicas, while both led.
+    /// `[write, other write]` were acknowledged by these replicas while both were leader.
     TwoLeaders { left: u8, right: u8 },
 }
 
-/// Why a history is not linearizable.
+/// An explanation of why a history is not linearizable.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Explanation {
-    /// The longest beginning that can be put in order.
+    /// The longest prefix that can be linearized.
     pub order: Vec<OpId>,
-    /// The operation that finds no place after it.
+    /// The operation that cannot be linearized after that prefix.
     pub stuck: OpId,
-    /// What one copy can hold there: its value, and what an operation without an answer may make of it.
+    /// The register's possible values at that point: its value, and the result of each indeterminate write.
     pub could_hold: Vec<Option<Value>>,
     pub reason: Reason,
 }
 
-/// The simplest way to see it.
+/// The simplest evidence that a history is not linearizable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reason {
-    /// `[read]` returned several values; one copy has one.
+    /// `[read]` returned several values, which a single register cannot do.
     Siblings,
-    /// `[read, write]`: the write was done before the read began, and the read returned something older.
+    /// `[read, write]`: the write completed before the read began, but the read returned an older value.
     OldAfterWrite,
-    /// `[read, earlier read]`: the earlier read returned the newer value.
+    /// `[read, earlier read]`: new-old inversion; the earlier read returned the newer value.
     OldAfterNew,
-    /// `[operation, other operation]`: both change what the same write had left, so that one undoes the other.
+    /// `[operation, other operation]`: lost update; both modified the value of the same write.
     SameBefore,
-    /// `[stuck]`: nothing as simple; one copy cannot hold what it saw.
+    /// `[stuck]`: there is no simpler witness, but the register cannot have had the value that it saw.
     NoPlace,
 }
 
-/// What a replica serves of a key.
+/// The values that a replica serves for a key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Served {
     pub replica: u8,
@@ -161,7 +161,7 @@ pub struct Served {
 }
 
 impl Verdict {
-    /// The verdict on what was found, in any order.
+    /// Creates a verdict from violations in any order.
     pub(crate) fn new(property: Property, n_judged: usize, found: Vec<Violation>) -> Verdict {
         let mut violations: Vec<Violation> = Vec::with_capacity(found.len());
         for violation in found {
@@ -172,18 +172,18 @@ impl Verdict {
         Verdict { property, finding, n_judged, violations }
     }
 
-    /// Whether the property holds.
+    /// Returns whether the property holds.
     pub fn holds(&self) -> bool {
         self.finding == Finding::Holds
     }
 
-    /// Whether it is broken.
+    /// Returns whether the property is violated.
     pub fn is_violated(&self) -> bool {
         self.finding == Finding::Violated
     }
 
-    /// Whether anything happened that could have broken it, in the history that was judged. Writes alone always fit
-    /// into one order, so what is linearizable takes a read.
+    /// Returns whether the history could have violated the property at all. Writes alone are always linearizable, so
+    /// that property needs a read. `operations` must be the history that was checked.
     pub fn is_tested(&self, operations: &[Operation]) -> bool {
         let needs_read = self.property == Property::Linearizable;
         self.n_judged > 0 && (!needs_read || operations.iter().any(write_order::has_read))
@@ -191,8 +191,8 @@ impl Verdict {
 }
 
 impl Violation {
-    /// What happened, such as `c1 read x at 5 saw 1, though c0 write x=2 was done at 3`. Takes the history that was
-    /// judged.
+    /// Describes the violation, such as `c1 read x at 5 saw 1, though c0 write x=2 was done at 3`. `operations` must be
+    /// the history that was checked.
     pub fn sentence(&self, operations: &[Operation]) -> String {
         let mut text = String::new();
         let mut witnesses = self.operations.iter().filter_map(|id| operations.get(id.0 as usize));
@@ -206,7 +206,7 @@ impl Violation {
 }
 
 impl Kind {
-    /// What is said of the first witness.
+    /// Writes the rest of the sentence whose subject is the first witness.
     fn predicate(
         &self,
         text: &mut String,
@@ -259,16 +259,16 @@ impl Kind {
     }
 }
 
-/// Judges a run by every property. The first `n_homes` replicas keep a copy of each key, the others only hints;
-/// `replicas` says what each holds in the end and whether it is up.
+/// Checks a run for durability, staleness, session guarantees, linearizability, convergence and availability.
 ///
-/// [`judge_with`] also takes what the protocol says of its writes, and so finds more lost ones.
+/// `replicas` holds each replica's final stored values and whether it is up. The first `n_homes` replicas store every
+/// key; the others store only hints. [`check_with_origins`] also takes write provenance, and so finds more lost writes.
 pub fn judge_all(recording: &dyn Recording, replicas: &[(Vec<Holding>, bool)], n_homes: usize) -> Vec<Verdict> {
     judge_with(recording, &[], replicas, n_homes)
 }
 
-/// The same, with what each write was made from: all that [`Protocol::origins`](crate::protocol::Protocol::origins)
-/// says of the replicas in the end, those that are down included.
+/// Like [`check_all`], with write provenance: the final [`Protocol::origins`](crate::protocol::Protocol::origins) of
+/// every replica, including those that are down.
 pub fn judge_with(
     recording: &dyn Recording,
     origins: &[Origin],
@@ -278,8 +278,8 @@ pub fn judge_with(
     judge_awaiting(recording, origins, replicas, &[], n_homes)
 }
 
-/// The same, with what everybody waits for: all that [`Protocol::awaited`](crate::protocol::Protocol::awaited) says of
-/// the replicas in the end. Without it, writes that are only out of reach are taken for lost.
+/// Like [`check_with_origins`], with the final [`Protocol::awaited`](crate::protocol::Protocol::awaited) values.
+/// Without them, writes that are merely unavailable are reported as lost.
 pub fn judge_awaiting(
     recording: &dyn Recording,
     origins: &[Origin],
@@ -299,7 +299,7 @@ pub fn judge_awaiting(
     ]
 }
 
-/// When it ended, in milliseconds.
+/// Formats an operation's return time in milliseconds.
 fn ended(operation: &Operation) -> String {
     operation.returned.map(ms).unwrap_or_default()
 }
@@ -309,17 +309,17 @@ fn saw(seen: &[Seen]) -> String {
     list(seen.iter().enumerate().filter(is_new).map(|(_, seen)| &seen.value))
 }
 
-/// Whether several writes made one value of what was read.
+/// Returns whether the values read are all equal, as when siblings were merged.
 fn is_merged(seen: &[Seen]) -> bool {
     seen.windows(2).all(|pair| pair[0].value == pair[1].value)
 }
 
-/// `1 and 2`, or `nothing`.
+/// Formats `1 and 2`, or `nothing`.
 fn list<'a>(values: impl Iterator<Item = &'a Value>) -> String {
     join(values.map(|value| value.to_string()), " and ")
 }
 
-/// `1 or nothing`.
+/// Formats `1 or nothing`.
 fn choice<'a>(values: impl Iterator<Item = Option<&'a Value>>) -> String {
     join(values.map(|value| list(value.into_iter())), " or ")
 }

@@ -1,17 +1,17 @@
-//! Monotonic reads: what a client reads never goes back in time.
+//! Monotonic reads check: a client's reads never go back in time.
 //!
-//! One of the four session guarantees of Terry et al. 1994: a read is served from a state that has in it all that the
-//! same client's earlier reads were served from. It goes back if all that it returns is older than something that the
-//! client had read before.
+//! This is one of the four session guarantees of Terry et al. 1994: a read is served from a state that includes
+//! everything the same client's earlier reads were served from. A read violates it if every value it returns is older
+//! than one that the client has already read.
 //!
-//! Which of two concurrent writes is newer is the system's affair, but it must make up its mind: a client that reads
-//! the one, then the other, and then the one again went back once, whichever is newer.
+//! The system may order two concurrent writes either way, but must be consistent about it. A client that reads A, then
+//! B, then A again has gone back once, whichever is newer.
 
 use super::write_order::{has_read, is_before};
 use super::{Kind, Past, Property, Verdict, Violation};
 use crate::history::{Operation, Seen};
 
-/// Judges every read of a client that had read the key. The witness is the earlier read that returned the newest.
+/// Checks every read by a client that has read the key before. The witness is the earlier read with the newest value.
 pub fn judge(past: &Past<'_>) -> Verdict {
     let reads: Vec<&Operation> = past.operations.iter().filter(|operation| has_read(operation)).collect();
     let mut n_judged = 0;
@@ -29,7 +29,7 @@ pub fn judge(past: &Past<'_>) -> Verdict {
     Verdict::new(Property::MonotonicReads, n_judged, found)
 }
 
-/// The last earlier read that returned the newest that this one is older than.
+/// Returns the last earlier read that returned the newest write that `read` missed.
 pub(super) fn newer<'a>(past: &Past<'a>, read: &Operation, earlier: &[&'a Operation]) -> Option<&'a Operation> {
     let mut known: Vec<&Operation> = Vec::new();
     for write in earlier.iter().flat_map(|other| other.outcome.seen()).filter_map(|seen| past.get(seen.write)) {
@@ -41,7 +41,7 @@ pub(super) fn newer<'a>(past: &Past<'a>, read: &Operation, earlier: &[&'a Operat
     earlier.iter().rev().copied().find(|other| other.outcome.seen().iter().any(|seen| seen.write == missed.id))
 }
 
-/// The last earlier read that had left, for something else, what this one returns to.
+/// Detects an A, B, A pattern: returns the last earlier read that had moved on from the value `read` returns.
 fn left<'a>(read: &Operation, earlier: &[&'a Operation]) -> Option<&'a Operation> {
     let [seen] = read.outcome.seen() else { return None };
     let has = |other: &Operation| other.outcome.seen().contains(seen);

@@ -1,11 +1,11 @@
-//! One leader: no two replicas take writes at the same time.
+//! Split-brain check: two replicas never acknowledge writes as leaders at the same time.
 //!
-//! Two reigns that overlap do no harm by themselves: an old leader that is cut off may not know yet that it is
-//! replaced, and that cannot be ruled out while messages take time. It is a *split brain* once both have told a client,
-//! while both led, that a write is done: then there are two orders of writes, and one of them will have to give way.
-//! Fencing with terms is the usual cure (Kleppmann, "How to do distributed locking", 2016).
+//! Overlapping leadership intervals are harmless in themselves. A partitioned leader may not know yet that it has been
+//! replaced, which is unavoidable when messages take time. It becomes a *split brain* once both leaders acknowledge a
+//! write during the overlap: there are then two write orders, and one will have to be discarded. The usual remedy is
+//! fencing with terms (Kleppmann, "How to do distributed locking", 2016).
 //!
-//! Which replica answered a client is read off the answer's journey.
+//! The acknowledging replica is the sender of the response message.
 
 use super::{Kind, Property, Verdict, Violation};
 use crate::history::Operation;
@@ -14,16 +14,16 @@ use crate::leadership::{Reign, reigns};
 use crate::tick::Tick;
 use crate::trace::{EventKind, Recording};
 
-/// A write that its client was told is done.
+/// An acknowledged write.
 struct Ack<'a> {
     write: &'a Operation,
     replica: u8,
-    /// When the answer was sent.
+    /// Time at which the response was sent.
     at: Tick,
 }
 
-/// Judges every write that was acknowledged by a replica that led. The witnesses of two reigns that overlap are the
-/// first write of each during the overlap.
+/// Checks every write that a leader acknowledged. The witnesses for two overlapping leaders are the first write of each
+/// during the overlap.
 pub fn judge(recording: &dyn Recording) -> Verdict {
     let (reigns, acks) = (reigns(recording), acks(recording));
     let is_of = |ack: &Ack<'_>, reign: &Reign| ack.replica == reign.replica && reign.is_at(ack.at);
@@ -42,7 +42,8 @@ pub fn judge(recording: &dyn Recording) -> Verdict {
     Verdict::new(Property::OneLeader, n_judged, found)
 }
 
-/// The writes that were acknowledged, by the answer. An arrival that ends an operation is told right before that end.
+/// Returns the acknowledged writes in response order. The delivery that completes an operation immediately precedes its
+/// `Returned` event in the trace.
 fn acks(recording: &dyn Recording) -> Vec<Ack<'_>> {
     let mut acks = Vec::new();
     for pair in recording.events().windows(2) {
@@ -66,7 +67,7 @@ mod tests {
     use crate::world::{Setup, run};
     use expect_test::{Expect, expect};
 
-    /// Judges a run of three replicas that ping each other every 20 ms and have patience for 30.
+    /// Checks a run of three replicas with a ping every 20 ms and a failure timeout of 30 ms.
     fn check(acks: u8, fencing: bool, steps: &str, expect: Expect) {
         let (ping, timeout) = (Tick(20_000), Tick(30_000));
         let failover = Failover { ping, timeout, majority: true, fencing, startup: Tick::ZERO };

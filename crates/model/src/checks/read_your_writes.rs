@@ -1,14 +1,15 @@
-//! Read your writes: what a client has written, it sees.
+//! Read-your-writes check: a client sees its own writes.
 //!
-//! One of the four session guarantees of Terry et al. 1994 ("Session guarantees for weakly consistent replicated
-//! data"): a read is served from a state that has in it all that the same client wrote before. Only writes that were
-//! done count, and what other clients wrote may stand in their place. A client's session is the whole run.
+//! This is one of the four session guarantees of Terry et al. 1994 ("Session guarantees for weakly consistent
+//! replicated data"): a read is served from a state that includes all of the same client's earlier writes. Only
+//! acknowledged writes count, and other clients' writes may supersede them. A client's session is the whole run.
 
 use super::write_order::{has_read, is_before};
 use super::{Kind, Past, Property, Verdict, Violation};
 use crate::history::Operation;
 
-/// Judges every read of a client that had written to the key. The witness is its newest write that the read missed.
+/// Checks every read by a client that has written the key. The witness is the newest of its writes that the read
+/// missed.
 pub fn judge(past: &Past<'_>) -> Verdict {
     let mut n_judged = 0;
     let mut found = Vec::new();

@@ -1,19 +1,19 @@
-//! No stale read: a read returns the last write that was done before it began, or a concurrent one.
+//! Stale read check: a read returns the last write that completed before it began, or a concurrent one.
 //!
-//! This is Lamport's *regular register* ("On interprocess communication", 1986), for several writers: a read may not
-//! return a value if a newer one was completely written before the read began. While writes are going on, it may return
-//! the old or the new value, and one read the new and the next one the old value again: [`super::monotonic_reads`] and
-//! [`super::linearizable`] catch that.
+//! This is Lamport's *regular register* ("On interprocess communication", 1986), extended to several writers: a read
+//! must not return a value if a newer write completed before the read began. During a write, reads may return the old
+//! or the new value, and even the new one followed by the old. [`super::monotonic_reads`] and [`super::linearizable`]
+//! catch that inversion.
 //!
-//! Where a read returns several values (siblings), it is stale if each of them is out of date. A sibling that is
-//! missing does not make it stale: a register may return either of two concurrent writes. Additions and withdrawals
-//! read first, and are judged by what they saw. To see nothing is older than to see anything.
+//! A read that returns siblings is stale only if all of them are out of date. A missing sibling does not make it stale,
+//! because a register may return either of two concurrent writes. Adds and withdrawals read first, and are checked by
+//! the value they read. An empty result is older than any value.
 
 use super::write_order::{has_read, is_before};
 use super::{Kind, Past, Property, Verdict, Violation};
 use crate::history::Operation;
 
-/// Judges every read that was answered. The witness is the newest write that it missed.
+/// Checks every read that was served. The witness is the newest write that it missed.
 pub fn judge(past: &Past<'_>) -> Verdict {
     let reads = past.operations.iter().filter(|operation| has_read(operation));
     let found = reads.clone().filter_map(|read| {
@@ -24,7 +24,7 @@ pub fn judge(past: &Past<'_>) -> Verdict {
     Verdict::new(Property::NoStaleRead, reads.clone().count(), found.collect())
 }
 
-/// The newest write that was done before the read began, if the read returned only what is older.
+/// Returns the newest write that completed before the read began, if the read returned only older values.
 pub(super) fn missed<'a>(past: &Past<'a>, read: &Operation) -> Option<&'a Operation> {
     let is_past = |write: &&Operation| write.outcome.is_done() && is_before(write, read);
     let done: Vec<&Operation> = past.writes_to(read).filter(is_past).collect();

@@ -1,11 +1,12 @@
-//! Histories as tables, for the tests of the checks.
+//! A compact notation for histories, used by the checks' tests.
 //!
-//! An operation stands as in a step, then its invocation and answer in whole milliseconds and its outcome:
-//! `c0 write x=1 @1..3 done; c1 read x @2..4 1; c2 write x=2 @3..`. Outcomes are `done`, what was seen (`1`,
-//! `1 and {a,b}`, `nothing`), both (`done 1`), `declined 1`, `refused`, `failed`, `timed out`; without an answer it is
-//! pending. A value that was seen is that of the last write of it, or of the operation that stands behind it: `7:o3`.
+//! An operation is written like a step, followed by its invocation and response times in whole milliseconds and its
+//! outcome: `c0 write x=1 @1..3 done; c1 read x @2..4 1; c2 write x=2 @3..`. The outcome is `done`, the values read
+//! (`1`, `1 and {a,b}`, `nothing`), both (`done 1`), `declined 1`, `refused`, `failed` or `timed out`. An operation
+//! without a response time is pending. A value read is attributed to the last write of that value, unless an operation
+//! is named: `7:o3`.
 //!
-//! What replicas hold stands between bars: `x=1 y=2 | down x=1 and 2 | hint x=1`.
+//! Replicas' stored values are separated by bars: `x=1 y=2 | down x=1 and 2 | hint x=1`.
 
 use super::{Finding, Past, Verdict};
 use crate::history::{Command, History, Operation, Outcome, Seen, Value};
@@ -14,7 +15,6 @@ use crate::protocol::Holding;
 use crate::scenario::{Action, Ask, Step, ms};
 use crate::tick::Tick;
 
-/// Reads a history.
 pub(super) fn history(text: &str) -> History {
     let lines = text.split([';', '\n']).map(str::trim).filter(|line| !line.is_empty());
     let mut history: History = lines.clone().zip(0..).map(|(line, id)| asked(line, OpId(id))).collect();
@@ -29,7 +29,7 @@ pub(super) fn history(text: &str) -> History {
     history
 }
 
-/// What each replica holds, and whether it is up.
+/// Parses each replica's stored values and whether it is up.
 pub(super) fn holdings(past: &Past<'_>, text: &str) -> Vec<(Vec<Holding>, bool)> {
     let replica = |text: &str| {
         let (text, is_up) = text.trim().strip_prefix("down").map_or((text, true), |text| (text, false));
@@ -51,7 +51,8 @@ pub(super) fn holdings(past: &Past<'_>, text: &str) -> Vec<(Vec<Holding>, bool)>
     text.split('|').map(replica).collect()
 }
 
-/// The violations of a history, a line each: when, the witnesses, and the sentence; then how much was judged.
+/// Checks a history and formats the verdict: one line per violation (time, witnesses, sentence), then the number of
+/// items checked.
 pub(super) fn violations(text: &str, judge: impl Fn(&Past<'_>) -> Verdict) -> String {
     let operations = history(text);
     let verdict = judge(&Past::of(&operations));
@@ -114,7 +115,7 @@ fn seen(history: &[Operation], key: Word, text: &str) -> Seen {
     Seen { value, write }
 }
 
-/// The writes that the client of an operation had read or made, as a run notes them.
+/// Returns the writes that the operation's client had read or made, as the simulator records them.
 fn after(history: &[Operation], operation: &Operation) -> Vec<OpId> {
     let is_earlier =
         |other: &&Operation| other.id < operation.id && other.client == operation.client && other.key == operation.key;

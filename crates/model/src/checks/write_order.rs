@@ -1,45 +1,45 @@
-//! Which of two writes is newer, as far as a history can tell.
+//! The happens-before order of writes, as far as a client history determines it.
 //!
-//! A write is newer than another of the same key if its client had read or made the other ([`Operation::after`]), or if
-//! the other was done before it began; and so on from write to write. This is the part of the order that nobody may
-//! doubt: a system that puts concurrent writes in an order of its own is not contradicted.
+//! A write is newer than another to the same key if its client had read or made the other ([`Operation::after`]), or if
+//! the other completed before it began; the order is the transitive closure. Every system must respect this partial
+//! order, and is free to order concurrent writes as it likes.
 //!
-//! Who had seen whom is kept as a row of bits a write. Time needs no rows: if a write was done before a second began,
-//! and a third comes knowingly after the second, the first was done before the third began. So every chain is some
-//! knowing steps and at most one of time, at its end.
+//! Causal dependencies are stored as one bit set per write. Real-time edges need no storage: if A completed before B
+//! began and C depends on B, then A completed before C began. So every chain reduces to causal edges followed by at
+//! most one real-time edge.
 
 use crate::history::{Command, Operation, Seen, Value};
 use crate::ids::OpId;
 use crate::tick::Tick;
 
-/// A history, and which of its writes is newer than which.
+/// A history with the happens-before order of its writes.
 pub struct Past<'a> {
     pub operations: &'a [Operation],
-    /// The writes, by invocation.
+    /// The writes in invocation order.
     writes: Vec<OpId>,
-    /// The place of each operation among the writes.
+    /// Each operation's index in `writes`, or `usize::MAX` for a read.
     places: Vec<usize>,
-    /// For each write the writes that it knowingly comes after, as bits.
+    /// For each write, a bit set of the writes that it causally depends on.
     known: Vec<Vec<u64>>,
-    /// For each write when one that knowingly comes after it was first done.
+    /// For each write, the earliest completion time of a write that depends on it.
     overtaken: Vec<Option<Tick>>,
 }
 
-/// Whether the one was answered before the other was invoked. The end of one operation and the beginning of the same
-/// client's next may have the same tick.
+/// Returns whether `first` returned before `second` was invoked. A client's next operation may start on the same tick
+/// as its previous one returns.
 pub fn is_before(first: &Operation, second: &Operation) -> bool {
     let is_next = first.client == second.client && first.id < second.id;
     first.returned.is_some_and(|end| end < second.invoked || is_next && end == second.invoked)
 }
 
-/// Whether the operation says what it found: what it saw is then what its client knows. A write that replaces the value
-/// says nothing, whatever the protocol reports.
+/// Returns whether the operation returned a value to its client. An overwrite never counts, whatever the protocol
+/// reports.
 pub fn has_read(operation: &Operation) -> bool {
     operation.outcome.is_answer() && !matches!(operation.action, Command::Write(_))
 }
 
 impl<'a> Past<'a> {
-    /// Reads a history, whose operations stand at the place that their id says.
+    /// Computes the order for a history. Each operation's id must be its index.
     pub fn of(operations: &'a [Operation]) -> Past<'a> {
         let writes = operations.iter().filter(|operation| operation.action.is_write());
         let mut past = Past {
@@ -61,10 +61,10 @@ impl<'a> Past<'a> {
         past
     }
 
-    /// The bits of a write, from those of the writes that came before it.
+    /// Computes a write's transitive dependencies from those of earlier writes.
     fn row(&self, place: usize) -> Vec<u64> {
         let mut row = vec![0; place.div_ceil(64)];
-        // The last one first: it mostly knows all the others.
+        // Start with the latest dependency, which usually includes all the others.
         for earlier in self.operations[self.writes[place].0 as usize].after.iter().rev() {
             let Some(at) = self.places.get(earlier.0 as usize).copied().filter(|at| *at < place) else { continue };
             if !has_bit(&row, at) {
@@ -77,7 +77,7 @@ impl<'a> Past<'a> {
         row
     }
 
-    /// Takes note of a write that was done for those that it comes after.
+    /// Updates `superseded_at` for the dependencies of an acknowledged write.
     fn overtake(&mut self, place: usize, row: &[u64]) {
         let write = &self.operations[self.writes[place].0 as usize];
         let Some(end) = write.returned.filter(|_| write.outcome.is_done()) else { return };
@@ -86,18 +86,18 @@ impl<'a> Past<'a> {
         }
     }
 
-    /// The operation of that name.
+    /// Returns the operation with this id.
     pub fn get(&self, id: OpId) -> Option<&'a Operation> {
         self.operations.get(id.0 as usize)
     }
 
-    /// The writes to the key of an operation, by invocation.
+    /// Returns the writes to the same key as `other`, in invocation order.
     pub fn writes_to(&self, other: &Operation) -> impl Iterator<Item = &'a Operation> {
         let key = other.key;
         self.writes.iter().filter_map(|id| self.get(*id)).filter(move |write| write.key == key)
     }
 
-    /// Whether a write is newer than another of the same key, beyond doubt.
+    /// Returns whether `new` is definitely newer than `old` and has the same key.
     pub fn is_newer(&self, new: OpId, old: OpId) -> bool {
         let (Some(second), Some(first)) = (self.get(new), self.get(old)) else { return false };
         if new == old || first.key != second.key {
@@ -107,7 +107,7 @@ impl<'a> Past<'a> {
         self.is_done_before(old, new) || is_overtaken || self.knows(new, old)
     }
 
-    /// Whether the one was done before the other was asked for.
+    /// Returns whether `old` was acknowledged before `new` was invoked.
     pub(super) fn is_done_before(&self, old: OpId, new: OpId) -> bool {
         let (Some(first), Some(second)) = (self.get(old), self.get(new)) else { return false };
         first.outcome.is_done() && is_before(first, second)
@@ -122,7 +122,8 @@ impl<'a> Past<'a> {
         has_bit(&self.known[new], old)
     }
 
-    /// The newest of these writes for which what was seen is too old, if all that was seen is older than some of them.
+    /// Returns the newest of `writes` that a read missed, provided that every value in `seen` is older than one of
+    /// them.
     pub fn missed(&self, seen: &[Seen], writes: &[&'a Operation]) -> Option<&'a Operation> {
         let is_absent = |write: &Operation| !seen.iter().any(|seen| has_effect_of(&seen.value, write));
         let is_missed_by = |seen: &Seen, write: &Operation| self.is_newer(write.id, seen.write) && is_absent(write);
@@ -138,7 +139,7 @@ fn has_bit(row: &[u64], bit: usize) -> bool {
     row.get(bit / 64).is_some_and(|bits| bits >> (bit % 64) & 1 == 1)
 }
 
-/// Whether the value shows that the write is in it, whoever made the value: a merged set belongs to many writes.
+/// Returns whether `value` contains the write's effect, whichever write produced it. A merged set reflects many adds.
 pub fn has_effect_of(value: &Value, write: &Operation) -> bool {
     match (&write.action, value) {
         (Command::Add(word), Value::Set(words)) => words.contains(word),
@@ -151,7 +152,7 @@ mod tests {
     use super::super::test_history::history;
     use super::*;
 
-    /// Which pairs of writes are newer and older, as `o1>o0`.
+    /// Asserts the ordered pairs of writes, written `o1>o0` if o1 is newer.
     fn check(text: &str, expect: &str) {
         let operations = history(text);
         let past = Past::of(&operations);

@@ -1,4 +1,4 @@
-//! Whether a run breaks a promise, by the check that all labs use.
+//! Applies the labs' ordinary checks to a candidate run.
 
 use crate::checks::{
     Past, Property, Verdict, acked_write_lost, availability, consistent_prefix, converged, linearizable,
@@ -9,12 +9,13 @@ use crate::protocol::Protocol;
 use crate::trace::Trace;
 use crate::world::Run;
 
-/// Whether the promise stays broken, whatever comes later. Others are judged at the end, when all is mended.
+/// Returns whether a violation is permanent, so that it can be detected on a prefix of a run. The other properties are
+/// checked at the end, after the network has healed.
 pub fn is_early(property: Property) -> bool {
     !matches!(property, Property::NoAckedWriteLost | Property::Converged | Property::Available)
 }
 
-/// Whether a promise that [`is_early`] is broken so far.
+/// Returns whether the trace so far violates a property that [`is_prefix_checkable`].
 pub fn is_broken<P: Protocol>(property: Property, trace: &Trace<P>) -> bool {
     match property {
         Property::OneLeader => one_leader::judge(trace).is_violated(),
@@ -22,7 +23,7 @@ pub fn is_broken<P: Protocol>(property: Property, trace: &Trace<P>) -> bool {
     }
 }
 
-/// Whether what clients have seen so far breaks the promise.
+/// Returns whether the client history so far violates the property.
 pub fn is_seen_broken(property: Property, operations: &[Operation]) -> bool {
     let past = || Past::of(operations);
     let verdict = match property {
@@ -36,7 +37,7 @@ pub fn is_seen_broken(property: Property, operations: &[Operation]) -> bool {
     verdict.is_violated()
 }
 
-/// Whether the promise is broken in a run that is over.
+/// Returns whether a finished run violates the property.
 pub fn is_violated<P: Protocol>(property: Property, protocol: &P, run: &Run<P>, n_homes: u8) -> bool {
     let verdict: Verdict = match property {
         Property::NoAckedWriteLost => {

@@ -1,11 +1,12 @@
-//! Long stories, in which all messages are on time.
+//! Deep counterexample search: breadth-first over long schedules in which no message is delayed.
 //!
-//! The bugs that make a protocol's last rules necessary take eight steps and more, as in figure 8 of the Raft paper. So
-//! many steps leave no room for messages that are late as well. Here each step begins once the [`Cluster`] is at rest,
-//! and only then is what was found played in the simulator.
+//! The bugs that justify a protocol's subtlest rules need eight steps or more, as in Figure 8 of the Raft paper. That
+//! depth leaves no budget for delayed messages. Each step therefore begins when the [`QuiescentCluster`] has no message
+//! in flight, which needs no simulator. A violation found there is then replayed in the simulator, at times that
+//! reproduce it.
 //!
-//! Stories are tried by the number of their steps. A state that was reached before is left. Only the way to each state
-//! is kept, in a dozen bytes. The states are made again, since those behind each other share most of their way.
+//! Visited states are not expanded again. Only the path to each state is stored, in 12 bytes. States are recomputed on
+//! demand, which is cheap because consecutive ones share most of their path.
 
 use std::fmt::Debug;
 use std::ops::ControlFlow;
@@ -20,32 +21,33 @@ use crate::tick::Tick;
 use crate::trace::Fate;
 use crate::world::World;
 
-/// How many states are kept at most: some 150 MB.
+/// Maximum number of visited states, which take about 150 MB.
 const STATES_MAX: usize = 5_000_000;
-/// How many runs are tried to find the times at which a story breaks the promise in the simulator, too.
+/// Maximum number of simulator runs spent on finding step times that reproduce a violation.
 const TIMINGS_MAX: u32 = 100;
-/// How many stories may have no such times before the search ends.
+/// Maximum number of violations that cannot be reproduced before the search gives up.
 const UNPLAYED_MAX: u32 = 30;
 
-/// Says that long stories may be tried of a protocol: what its time-outs do, a step can do instead, it keeps a log
-/// whose [`origins`](Protocol::origins) it tells, and no message depends on luck.
+/// Enables the deep search for a protocol. It requires that a step can stand in for every timeout, that the protocol
+/// keeps a log and reports its [`origins`](Protocol::origins), and that no message depends on randomness.
 pub struct Long<P: Protocol> {
     beat: Tick,
     begin: fn(&Question<P>, Tick) -> Box<dyn GoOn<P>>,
 }
 
-/// A search that is begun only where it is wanted, so that no other lab's program has its code.
+/// A running deep search. It is a trait object so that the chunks of labs without a deep search do not contain its
+/// code.
 pub trait GoOn<P: Protocol> {
-    /// Goes on from one more state. Ends with a story that breaks the promise, or with the number of steps up to which
-    /// none does.
+    /// Expands one more state. Breaks with a counterexample, or with the number of steps up to which there is none.
     fn go_on(&mut self, question: &Question<P>) -> ControlFlow<Result<Counterexample, u8>>;
 
-    /// How many stories were tried, and how many of them are still to be gone on from.
+    /// Returns the number of schedules tried and the number of states still to be expanded.
     fn n_runs(&self) -> (u32, u32);
 }
 
 impl<P: Protocol> Long<P> {
-    /// `beat` is as long as the pause of what is said regularly, and shorter than any time-out.
+    /// Creates the configuration. `heartbeat` must be the interval of the protocol's periodic messages, and shorter
+    /// than any timeout.
     pub fn new(beat: Tick) -> Long<P>
     where
         P: Protocol<Replica: Debug, Timer: Clone> + 'static,
@@ -53,7 +55,7 @@ impl<P: Protocol> Long<P> {
         Long { beat, begin: |question, beat| Box::new(LongSearch::new(question, beat)) }
     }
 
-    /// What it was made with.
+    /// Returns the heartbeat interval.
     pub fn beat(&self) -> Tick {
         self.beat
     }
@@ -78,37 +80,37 @@ impl<P: Protocol> Debug for Long<P> {
 }
 
 impl<P: Protocol> Question<P> {
-    /// The search through long stories, if there are to be any.
+    /// Starts the deep search, if it is enabled and in scope.
     pub fn long_search(&self) -> Option<Box<dyn GoOn<P>>> {
         self.long.as_ref().filter(|_| self.scope.n_long > 0).map(|long| (long.begin)(self, long.beat))
     }
 }
 
-/// Whether long stories can be tried of a promise: one that is not about who asks, nor about who leads.
+/// Returns whether the deep search supports a property. It must not depend on which client asks or which replica leads.
 pub fn is_suited(property: Property) -> bool {
     matches!(property, Property::NoAckedWriteLost | Property::NoStaleRead | Property::Linearizable)
 }
 
-/// A search through long stories.
+/// State of a deep search.
 struct LongSearch<P: Protocol> {
     beat: Tick,
     known: Known,
     scratch: Scratch<P>,
-    /// How each state was first reached: from which one, and by what. The first one is the beginning.
+    /// For each state, its parent and the move that first reached it. Index 0 is the initial state.
     ways: Vec<(u32, Move)>,
-    /// The state that is gone on from next, and the end of those that were reached in as many steps.
+    /// Index of the next state to expand. `end` is the end of its breadth-first level.
     next: usize,
     end: usize,
-    /// The states on the way to the last one, each with its number.
+    /// The states on the path to the one last expanded, each with its index.
     path: Vec<(u32, Box<Rest<P>>)>,
-    /// How many steps the stories have that are tried now.
+    /// Length of the schedules now being tried.
     n_steps: u8,
     n_unplayed: u32,
     n_runs: u32,
 }
 
 impl<P: Protocol<Replica: Debug, Timer: Clone>> LongSearch<P> {
-    /// Begins with the cluster before the first step.
+    /// Starts from the cluster's initial state.
     fn new(question: &Question<P>, beat: Tick) -> LongSearch<P> {
         let cluster = Cluster::new(question, beat);
         let start = Box::new(cluster.start());
@@ -128,7 +130,7 @@ impl<P: Protocol<Replica: Debug, Timer: Clone>> LongSearch<P> {
         }
     }
 
-    /// Makes the path lead to a state.
+    /// Rebuilds `path` so that it ends at state `to`.
     fn walk(&mut self, cluster: &Cluster<'_, P>, to: u32) {
         if let Some(at) = self.path.iter().position(|(state, _)| *state == to) {
             return self.path.drain(at + 1..).for_each(|(_, rest)| cluster.recycle(rest));
@@ -138,12 +140,12 @@ impl<P: Protocol<Replica: Debug, Timer: Clone>> LongSearch<P> {
         self.path.push((to, cluster.after(self.last(), happens)));
     }
 
-    /// The state that the path leads to.
+    /// Returns the state at the end of `path`.
     fn last(&self) -> &Rest<P> {
         &self.path[self.path.len() - 1].1
     }
 
-    /// The story of the path and one more step in the simulator.
+    /// Replays the current path plus `last` in the simulator.
     fn play(&self, question: &Question<P>, last: Move) -> Option<Counterexample> {
         let way = self.path[1..].iter().map(|(state, _)| self.ways[*state as usize].1);
         let moves: Vec<Move> = way.chain([last]).collect();
@@ -197,14 +199,14 @@ impl<P: Protocol<Replica: Debug, Timer: Clone>> GoOn<P> for LongSearch<P> {
 }
 
 impl<P: Protocol> Question<P> {
-    /// The story with these steps behind it, at times at which the promise is broken.
+    /// Appends `moves` to the schedule, searching for step times at which the simulator reproduces the violation.
     fn timed(&self, story: &Story, moves: &[Move], beat: Tick, n_left: &mut u32) -> Option<Counterexample> {
         *n_left = n_left.checked_sub(1)?;
         let setup = self.setup_with(story.steps(self.setup.n_replicas));
         let mut world = World::new(&self.protocol, &setup);
         world.advance_until_calm();
         let calm = world.trace().events.last().map_or(Tick::ZERO, |event| event.at);
-        // Once everybody has said what they say regularly, and the answers have arrived.
+        // Wait for one round of heartbeats and their replies.
         let mut later = calm + beat;
         for _ in 0..2 {
             world.advance(later);

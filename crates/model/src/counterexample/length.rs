@@ -1,12 +1,12 @@
-//! How long a run is that somebody made by hand, counted as the search counts its own.
+//! The length of a user's run, measured as the counterexample search measures its own.
 
 use super::Counterexample;
 use crate::scenario::Action;
 use crate::trace::{EventKind, Recording};
 
-/// How many requests and faults a run has, and how many messages were late. The shorter of two runs is the smaller one.
+/// Returns a run's number of requests and faults, and its number of delayed messages. Runs compare by this pair.
 ///
-/// At the end the network works again and everything arrives: the search mends its runs, too, and does not count that.
+/// Final heals and releases do not count, because the search also adds them to its runs without counting them.
 pub fn length(recording: &dyn Recording) -> (usize, usize) {
     let happened = recording.events().iter().rev().filter_map(|event| match event.what {
         EventKind::Step(at) => recording.steps().get(usize::from(at)).map(|step| &step.deed),
@@ -18,7 +18,7 @@ pub fn length(recording: &dyn Recording) -> (usize, usize) {
 }
 
 impl Counterexample {
-    /// The same of what was found.
+    /// Returns the same measure as [`length()`].
     pub fn length(&self) -> (usize, usize) {
         (self.n_steps.into(), self.late.len())
     }

@@ -1,32 +1,35 @@
-//! The shortest run that breaks a promise, or what was tried in vain.
+//! Counterexample search: finds the shortest scenario that violates a property, within a bounded scope.
 //!
-//! A [`Question`] fixes the protocol, its network and a promise. The answer is a scenario in the notation of
-//! [`step`](crate::step), so whoever replays it sees the same run and the same verdict. The search runs each candidate
-//! in the simulator and judges it by the checks that judge every run; it knows no protocol.
+//! A [`SearchSpec`] fixes the protocol, its network and a property. Each candidate is a scenario in the
+//! [`scenario`](crate::scenario) notation. The simulator runs it under the lab's settings and the ordinary checks
+//! evaluate it, so a counterexample is a URL that replays with the same verdict. The search knows no protocol.
 //!
-//! # What is tried
+//! # Search space
 //!
-//! A story is a row of scenes. A scene begins with a step of the [`Scope`] (a request, a crash, a restart, a cut, its
-//! healing) and lasts until all messages have arrived, except for those that are late. A late message waits at its
-//! destination's door. It arrives when all late ones are released, or at the end. The next scene begins at once, or
-//! once all time-outs have passed. Any order of messages is such a story, if enough of them may be late.
+//! A schedule is a sequence of phases. A phase begins with a step counted by the [`Scope`] (a request, crash, restart,
+//! partition or heal) and lasts until all messages have arrived, except the delayed ones. A delayed message is held at
+//! its destination until all delayed messages are released, or until the end. The next phase begins either immediately
+//! or after all timeouts have fired. With enough delayed messages, this can express any message ordering.
 //!
-//! Fewer than half of the servers are down at a time: no protocol here promises anything beyond that.
+//! Only a minority of replicas is down at any time, because no protocol here guarantees anything beyond that.
 //!
-//! Stories are tried by the number of their steps, then by how many messages are late ([`Cost`]), so the first one that
-//! breaks the promise is the shortest.
+//! Schedules are explored in order of their number of steps, then their number of delayed messages, so the first
+//! violation found is the shortest. [`length()`] measures a user's own run in the same way, so that a page can say
+//! whether a shorter one exists.
 //!
-//! Where a protocol allows it, much longer stories follow, in which all messages are on time ([`long`]). A story of as
-//! many steps with late messages may be shorter, and is not tried.
+//! If the protocol supports it, a [`DeepSearch`] of much longer schedules without delayed messages follows. A schedule
+//! that uses delayed messages might be shorter than its result, but is not tried.
 //!
-//! # What is left out, since it finds nothing shorter
+//! # Reductions
 //!
-//! - *Messages that commute.* Those that nobody holds up arrive in one order only.
-//! - *Replies.* A reply is not late by itself: then the message that it answers can be late instead.
-//! - *Symmetry.* Servers that nothing has happened to are alike: only the first one is named. Values are numbered.
-//! - *States that were reached before*, told apart by a fingerprint ([`print`]).
+//! None of these can hide a shorter counterexample:
 //!
-//! The tests try all stories of small scopes without leaving anything out, and compare.
+//! - *Partial-order reduction.* Messages that are not delayed arrive in one order only.
+//! - *Replies.* A reply is never delayed by itself, since its request can be delayed instead.
+//! - *Symmetry.* Untouched replicas are interchangeable, so only the first is used. Values are numbered in order.
+//! - *Visited states* are recognised by a hash (`state_hash.rs`) and not expanded again.
+//!
+//! The tests compare the results with an exhaustive search without reductions on small scopes.
 
 mod check;
 mod deep_search;
@@ -58,67 +61,68 @@ use crate::tick::Tick;
 use crate::trace::{EventKind, Trace};
 use crate::world::{Run, Setup, TIME_MAX, World, run};
 
-/// What is to be broken.
+/// The input of a counterexample search.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Question<P: Protocol> {
     pub protocol: P,
-    /// The network and the clients' patience. Its steps are not used.
+    /// The network and client timeout. Its steps are ignored.
     pub setup: Setup,
-    /// The first so many servers hold every key.
+    /// Number of replicas, counted from `r0`, that store every key.
     pub n_homes: u8,
     pub property: Property,
     pub scope: Scope,
-    /// Whether long stories are tried once the short ones are.
+    /// Enables the deep search, which runs after the short schedules.
     pub long: Option<Long<P>>,
 }
 
-/// What came of a search.
+/// The result of a counterexample search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Answer {
-    /// The shortest run that breaks the promise; none if there is none within the scope.
+    /// The shortest counterexample, or `None` if the scope contains none.
     pub found: Option<Counterexample>,
-    /// What was tried. It may be less than was asked for: a search ends with what it finds, or for want of room.
+    /// The scope actually covered. It may be smaller than requested if the search found a violation or reached its
+    /// memory limit.
     pub scope: Scope,
-    /// How many runs were tried.
+    /// Number of schedules run.
     pub n_runs: u32,
 }
 
-/// A run that breaks the promise.
+/// A scenario that violates the property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Counterexample {
     pub steps: Vec<Step>,
-    /// Requests and faults, as the [`Scope`] counts them.
+    /// Number of requests and faults, as [`Scope`] counts them.
     pub n_steps: u8,
-    /// From whom to whom each message goes that is late, in the order of the steps.
+    /// Sender and receiver of each delayed message, in step order.
     pub late: Vec<(Endpoint, Endpoint)>,
-    /// What clients asked and were told, in the order of the steps.
+    /// The client history, in step order.
     pub operations: Vec<Operation>,
 }
 
-/// A search that can be interrupted anywhere.
+/// An incremental counterexample search, driven as a [`Job`].
 pub struct Search<P: Protocol> {
     question: Question<P>,
     known: Known,
     ahead: BTreeMap<Cost, VecDeque<Story>>,
     n_ahead: u32,
     n_runs: u32,
-    /// The search through long stories, once it has begun.
+    /// The deep search, once it has started.
     long: Option<Box<dyn GoOn<P>>>,
 }
 
-/// The units of [`Job`] that a run counts for.
+/// Cost of one run in [`Job`] units.
 const UNITS_A_RUN: u32 = 60;
-/// How many stories are kept at most: some 150 MB.
+/// Maximum number of queued schedules, which take about 150 MB.
 const STORIES_MAX: u32 = 1_000_000;
-/// Where long stories can be tried, the others have up to so many steps, and at first one late message.
+/// Step limit of the short schedules when a deep search follows. At this scope they have one delayed message.
 const N_STEPS_SHORT: u8 = 3;
-/// How many more steps the long ones have than were asked for, and how many if they have reads, too.
+/// Extra steps that the deep search gets beyond the requested scope: without reads, and with reads.
 const N_STEPS_MORE: (u8, u8) = (5, 3);
 
 impl<P: Protocol<Replica: Debug>> Search<P> {
-    /// Begins with nothing.
+    /// Creates a search that starts from the empty schedule.
     pub fn new(mut question: Question<P>) -> Search<P> {
         let scope = &mut question.scope;
         if question.long.is_some() && deep_search::is_suited(question.property) && scope.n_steps >= N_STEPS_SHORT {
@@ -137,7 +141,7 @@ impl<P: Protocol<Replica: Debug>> Search<P> {
         Answer { found, scope: Scope { n_long, ..self.question.scope }, n_runs: self.n_runs().0 }
     }
 
-    /// How many stories were tried, and how many are known that are still to be.
+    /// Returns the number of schedules run and the number still queued.
     fn n_runs(&self) -> (u32, u32) {
         let (n_long, n_ahead) = self.long.as_ref().map_or((0, self.n_ahead), |long| long.n_runs());
         (self.n_runs + n_long, n_ahead)
@@ -158,7 +162,7 @@ impl<P: Protocol<Replica: Debug>> Search<P> {
         story
     }
 
-    /// Runs a story, and puts those that go on from it behind the others. Gives it if it breaks the promise.
+    /// Runs a schedule. Returns a counterexample if it violates the property, and queues its successors otherwise.
     fn try_story(&mut self, story: &Story) -> Option<Counterexample> {
         self.n_runs += 1;
         let (question, is_early) = (&self.question, check::is_early(self.question.property));
@@ -168,13 +172,13 @@ impl<P: Protocol<Replica: Debug>> Search<P> {
         let is_broken = is_early && check::is_broken(question.property, world.trace());
         let mut next = Next { question, story, stories: Vec::new() };
         next.with_late(world.trace());
-        // After the last step only what is late can change anything that is seen early.
+        // After the last step, only delaying a message can change a property that is checked on prefixes.
         let is_over = is_early && story.n_steps == question.scope.n_steps;
         let is_new = is_over || self.known.insert(state_hash::fingerprint(&world, story.standing()));
         let moments = if is_new { moments(&mut world, story.is_troubled(), is_over) } else { Vec::new() };
         if is_broken || !is_early && story.has_asked_enough(question.property) {
             let found = match story.is_mended() {
-                // Where nothing has to be mended, it does not matter when: this run is the one to be judged.
+                // With nothing to heal or release, this run is already the complete one.
                 true => moments.first().and_then(|_| question.judged(story, world.run_out())),
                 false => moments.iter().find_map(|(at, _)| question.ended(story, *at)),
             };
@@ -189,10 +193,10 @@ impl<P: Protocol<Replica: Debug>> Search<P> {
 }
 
 impl<P: Protocol> Question<P> {
-    /// With a scope that takes a moment, for servers that are all alike at first.
+    /// Creates a specification with a scope that is quick to search, assuming that all replicas start out symmetric.
     pub fn new(protocol: P, setup: Setup, n_homes: u8, property: Property) -> Question<P> {
         let setup = Setup { steps: Vec::new(), n_clients: CLIENTS_MAX, ..setup };
-        // A prefix takes two writes and two reads, which leaves no room for late messages.
+        // A prefix violation needs two writes and two reads, which leaves no budget for delayed messages.
         let (n_steps, n_late) = if property == Property::ConsistentPrefix { (4, 0) } else { (2, 3) };
         let scope = Scope { n_steps, n_late, n_long: 0, special: 0, can_stand: false };
         Question { protocol, setup, n_homes, property, scope, long: None }
@@ -202,13 +206,13 @@ impl<P: Protocol> Question<P> {
         Setup { steps, ..self.setup.clone() }
     }
 
-    /// The story with its end, in which late messages arrive and the network heals, if the promise is broken then.
+    /// Heals the network and releases delayed messages after `at`, runs to the end, and returns any violation.
     fn ended(&self, story: &Story, at: Tick) -> Option<Counterexample> {
         let steps = story.mended(at, self.setup.n_replicas);
         self.judged(story, run(&self.protocol, &self.setup_with(steps)))
     }
 
-    /// The story of a run that is over, if the promise is broken in it.
+    /// Returns a counterexample if the finished run violates the property.
     fn judged(&self, story: &Story, done: Run<P>) -> Option<Counterexample> {
         if !check::is_violated(self.property, &self.protocol, &done, self.n_homes) {
             return None;
@@ -234,7 +238,7 @@ impl<P: Protocol<Replica: Debug>> Job for Search<P> {
                     return Some(self.answer(found, 0));
                 }
                 if self.n_ahead > STORIES_MAX {
-                    // So many do not fit into a telephone. Then only the shorter ones were all tried.
+                    // More would not fit in a phone's memory. Only the shorter schedules have then been fully covered.
                     self.question.scope.n_steps = story.n_steps.saturating_sub(1);
                     (self.ahead, self.n_ahead) = (BTreeMap::new(), 0);
                 }
@@ -263,9 +267,9 @@ impl<P: Protocol<Replica: Debug>> Job for Search<P> {
     }
 }
 
-/// When the story may go on, each with the number of messages that were sent by then: once all clients have their
-/// answers, although something is still on its way, once all messages have arrived, and once all time-outs have passed
-/// and the background has had its time.
+/// Returns the times at which the next phase may begin, each with the number of messages sent by then. They are: when
+/// all clients have responses but messages are still in flight; when all messages have arrived; and when all timeouts
+/// have fired and background activity has settled.
 fn moments<P: Protocol>(world: &mut World<'_, P>, is_troubled: bool, is_over: bool) -> Vec<(Tick, u32)> {
     let sent_by = |trace: &Trace<P>, at: Tick| trace.journeys.partition_point(|it| it.sent < after(at)) as u32;
     let answered = |trace: &Trace<P>| trace.operations.iter().filter_map(|operation| operation.returned).max();
@@ -288,7 +292,7 @@ fn moments<P: Protocol>(world: &mut World<'_, P>, is_troubled: bool, is_over: bo
         let later = answered(done).filter(|_| is_awaited).into_iter().chain([world.end()]);
         moments.extend(later.map(|at| (at, sent_by(done, at))));
     }
-    // Nothing comes before the last step, and what is later has no place in a link.
+    // The next step cannot precede the last one, and a time beyond `AT_MAX` cannot be written in a URL.
     moments.retain(|(at, _)| *at >= last && after(*at) <= AT_MAX);
     moments
 }

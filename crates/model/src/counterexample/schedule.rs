@@ -1,4 +1,4 @@
-//! A story that is tried, and all that can come next in it.
+//! Candidate schedules of the counterexample search, and the generation of their successors.
 
 use super::Question;
 use super::symmetry::{n_down_max, named, parts};
@@ -10,26 +10,27 @@ use crate::scenario::{Action, Ask, Links, Step, Wait};
 use crate::tick::Tick;
 use crate::trace::{EventKind, Fate, Recording, Trace};
 
-/// How much may happen in a story.
+/// Bounds of a counterexample search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Scope {
-    /// Requests, crashes, restarts, cuts and their healings together.
+    /// Maximum total of requests, crashes, restarts, partitions and heals.
     pub n_steps: u8,
-    /// Messages that are late.
+    /// Maximum number of delayed messages.
     pub n_late: u8,
-    /// The same steps in long stories, in which no message is late; 0 if there are none.
+    /// Maximum number of steps in the deep search, which delays no messages; 0 to disable it.
     pub n_long: u8,
-    /// A bit for each server that is not like the others from the beginning, such as a leader.
+    /// Bitmask of the replicas that are distinguished from the start, such as a leader, and so exempt from symmetry
+    /// reduction.
     pub special: u32,
-    /// Whether a step may have a server stand for election.
+    /// Whether a step may fire a replica's election timer.
     pub can_stand: bool,
 }
 
-/// Shorter stories cost less: first the steps count, then the late messages.
+/// A schedule's length: its number of steps, then its number of delayed messages.
 pub type Cost = (u8, u8);
 
-/// What happens at a time, in few bytes: there are hundreds of thousands of stories.
+/// A compact step of a schedule. The search stores hundreds of thousands of schedules.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Move {
     Write {
@@ -45,7 +46,7 @@ pub enum Move {
     Crash(u8),
     Restart(u8),
     Stand(u8),
-    /// No message between these servers, a bit each, and the others.
+    /// Partitions the replicas in this bitmask from the rest.
     Cut(u32),
     Heal,
     Late(u32),
@@ -53,7 +54,7 @@ pub enum Move {
 }
 
 impl Move {
-    /// A bit for each server that it happens to.
+    /// Returns a bitmask of the replicas that the move affects.
     pub fn touches(self) -> u32 {
         match self {
             Move::Write { replica, .. } | Move::Read { replica, .. } => 1 << replica,
@@ -64,25 +65,25 @@ impl Move {
     }
 }
 
-/// What happens, and when, in microseconds.
+/// A candidate scenario: moves with their times in microseconds.
 #[derive(Clone, Debug, Default)]
 pub struct Story {
     moves: Vec<(u32, Move)>,
     pub n_steps: u8,
     pub n_late: u8,
-    /// A bit for each server that something has happened to.
+    /// Bitmask of the replicas that some move has affected.
     touched: u32,
-    /// The first message that may still be late in this scene.
+    /// Id of the first message that may still be delayed in this phase.
     late_from: u32,
-    /// Who is down, and who is cut off.
+    /// Bitmask of the crashed replicas. `partition` is that of one side of the current partition.
     down: u32,
     cut: u32,
-    /// Whether late messages still wait.
+    /// Whether delayed messages are still held.
     has_late: bool,
 }
 
 impl Story {
-    /// The one in which nothing happens.
+    /// Creates the empty schedule.
     pub fn of(scope: Scope) -> Story {
         Story { touched: scope.special, ..Story::default() }
     }
@@ -91,7 +92,7 @@ impl Story {
         (self.n_steps, self.n_late)
     }
 
-    /// The story in the notation. Each write has a value of its own.
+    /// Converts the schedule to scenario steps. Each write gets a unique value.
     pub fn steps(&self, n_replicas: u8) -> Vec<Step> {
         let mut n_writes = 0;
         let step = |(at, happens): &(u32, Move)| {
@@ -114,7 +115,7 @@ impl Story {
         self.moves.iter().map(step).collect()
     }
 
-    /// The same with an end at which what is late arrives and the network heals.
+    /// Like [`Self::steps`], but releases delayed messages and heals the network after `at`.
     pub fn mended(&self, at: Tick, n_replicas: u8) -> Vec<Step> {
         let mut steps = self.steps(n_replicas);
         let ends = [(self.has_late, Action::Release(None)), (self.cut != 0, Action::Heal(None))];
@@ -122,7 +123,7 @@ impl Story {
         steps
     }
 
-    /// The story in which this happens next. In it, messages can be late from that one on.
+    /// Returns the schedule extended by one move. Messages from id `delay_from` on may then be delayed.
     pub fn then(&self, at: Tick, happens: Move, late_from: u32) -> Story {
         let mut next = Story { late_from, touched: self.touched | happens.touches(), ..self.and(at.0 as u32, happens) };
         match happens {
@@ -136,7 +137,7 @@ impl Story {
         next
     }
 
-    /// The same with one more move in its list, and no room to spare.
+    /// Returns a copy with one more move and no spare capacity.
     fn and(&self, at: u32, happens: Move) -> Story {
         let mut moves = Vec::with_capacity(self.moves.len() + 1);
         moves.extend_from_slice(&self.moves);
@@ -144,22 +145,22 @@ impl Story {
         Story { moves, ..*self }
     }
 
-    /// What tells its state apart, besides what can be seen of it.
+    /// Returns the part of the search state that the simulator's state does not include.
     pub fn standing(&self) -> (u32, bool, u8) {
         (self.cut, self.has_late, self.n_late)
     }
 
-    /// Whether the network works and nothing is late.
+    /// Returns whether there is no partition and no held message.
     pub fn is_mended(&self) -> bool {
         !self.has_late && self.cut == 0
     }
 
-    /// Whether something is broken or late, so that time may change more.
+    /// Returns whether a fault is active or a message is held, in which case waiting for timeouts may change the state.
     pub fn is_troubled(&self) -> bool {
         !self.is_mended() || self.down != 0
     }
 
-    /// Whether it has the requests that it takes to break the promise.
+    /// Returns whether the schedule has the minimum number of reads and writes needed to violate the property.
     pub fn has_asked_enough(&self, property: Property) -> bool {
         self.n_missing(property) == 0
     }
@@ -171,13 +172,13 @@ impl Story {
             + n_reads.saturating_sub(count(|it| matches!(it, Move::Read { .. })))
     }
 
-    /// Whether the story can break the promise, with as many more steps as the scope has.
+    /// Returns whether the schedule could still violate the property within `n_steps_max` steps.
     fn may_break(&self, property: Property, n_steps_max: u8) -> bool {
         let n_left = n_steps_max - self.n_steps;
         self.n_missing(property) <= n_left && (n_left > 0 || self.ends_well(property))
     }
 
-    /// Whether the last step can break the promise: whoever reads sees it only then.
+    /// Returns whether the last move could reveal a violation. For read guarantees it must be a suitable read.
     fn ends_well(&self, property: Property) -> bool {
         let Some(((_, last), before)) = self.moves.split_last() else { return true };
         match (property, last) {
@@ -196,7 +197,7 @@ impl Story {
     }
 }
 
-/// How many writes and reads it takes at least to break a promise.
+/// Returns the minimum numbers of writes and reads needed to violate a property.
 fn n_needed(property: Property) -> (u8, u8) {
     match property {
         Property::Available => (0, 0),
@@ -208,7 +209,7 @@ fn n_needed(property: Property) -> (u8, u8) {
     }
 }
 
-/// What comes next in a story.
+/// Generator of a schedule's successors.
 pub struct Next<'a, P: Protocol> {
     pub question: &'a Question<P>,
     pub story: &'a Story,
@@ -220,7 +221,7 @@ impl<P: Protocol> Next<'_, P> {
         named(self.story.touched, self.question.n_homes, self.question.setup.n_replicas)
     }
 
-    /// One more message of the last scene is late.
+    /// Adds the successors that delay one more message of the last phase.
     pub fn with_late(&mut self, trace: &Trace<P>) {
         let Some((at, _)) = self.story.moves.last().copied() else { return };
         if self.story.n_late == self.question.scope.n_late {
@@ -239,10 +240,11 @@ impl<P: Protocol> Next<'_, P> {
         }
     }
 
-    /// Another scene begins at one of these times, when so many messages have been sent.
+    /// Adds the successors that start a new phase at one of `points`, each a time and the number of messages sent by
+    /// then.
     pub fn with_scene(&mut self, moments: &[(Tick, u32)]) {
         let (scope, last) = (self.question.scope, self.story.moves.last().copied());
-        // A message has its number from the order of sending: it can only be late if nothing comes before it anew.
+        // Message ids follow sending order, so a new step must not come before a delayed message was sent.
         let has_kept_numbers =
             |(_, n_messages): &&(Tick, u32)| self.story.n_late == 0 || self.story.late_from <= *n_messages;
         for (at, n_messages) in moments.iter().filter(has_kept_numbers).map(|(at, n)| (after(*at), *n)) {
@@ -253,7 +255,7 @@ impl<P: Protocol> Next<'_, P> {
                 self.with_step(at, n_messages);
             }
         }
-        // Two people ask at the same time.
+        // Concurrent requests: a second client sends at the same time as the last one.
         if let Some((at, Move::Write { .. } | Move::Read { .. })) = last
             && self.story.n_steps < scope.n_steps
         {
@@ -292,17 +294,17 @@ impl<P: Protocol> Next<'_, P> {
         let asked = || self.story.moves.iter().filter_map(asked);
         let n_clients = asked().map(|(client, _)| client + 1).max().unwrap_or(0);
         let property = self.question.property;
-        // Where it does not matter who asks, somebody else does, who is never busy.
+        // Unless the property is a session guarantee, use a fresh client, which is never busy.
         let is_personal =
             matches!(property, Property::ReadYourWrites | Property::MonotonicReads | Property::ConsistentPrefix);
         let first = if is_personal { 0 } else { n_clients };
-        // Only a prefix is about several keys, and those are alike at first.
+        // Only consistent prefix involves several keys, and by symmetry the first request uses the first key.
         let n_keys = if property == Property::ConsistentPrefix { 1 + asked().count().min(1) as u8 } else { 1 };
         let named = self.named();
         for (client, key) in (first..=n_clients).flat_map(|client| (0..n_keys).map(move |key| (client, key))) {
             for replica in (0..self.question.setup.n_replicas).filter(|replica| named >> replica & 1 == 1) {
                 self.push(at, Move::Write { client, replica, key }, n_messages);
-                // Before the first write there is nothing to read, but a read may still get no answer.
+                // A read before the first write can only violate availability.
                 if n_clients > 0 || property == Property::Available {
                     self.push(at, Move::Read { client, replica, key }, n_messages);
                 }
@@ -318,7 +320,7 @@ impl<P: Protocol> Next<'_, P> {
     }
 }
 
-/// The next whole millisecond, so that steps are short to write.
+/// Returns the next whole millisecond after `at`, which keeps the steps' text short.
 pub fn after(at: Tick) -> Tick {
     Tick((at.0 / 1_000 + 1) * 1_000)
 }
@@ -327,12 +329,12 @@ fn ask(client: u8, replica: u8, key: u8, action: Command) -> Action {
     Action::Ask(Ask { client, replica: Some(replica), key: word(key), action: Some(action) })
 }
 
-/// The name of a key.
+/// Returns the name of the key with this index.
 pub fn word(key: u8) -> Word {
     Word::letter([b'x', b'y'][usize::from(key)])
 }
 
-/// The links between these servers, a bit each, and all others.
+/// Returns the links between the replicas in the bitmask and all others.
 fn between(servers: u32, n_replicas: u8) -> Links {
     let those = |is_in: bool| {
         let among = move |replica: &u8| (servers >> replica & 1 == 1) == is_in;
@@ -341,7 +343,7 @@ fn between(servers: u32, n_replicas: u8) -> Links {
     Links::Between(vec![those(true), those(false)])
 }
 
-/// The messages from a number on, and whether each is the reply to one that has just arrived.
+/// Returns the messages from id `from` on, each with whether it is an immediate reply to a delivered message.
 pub fn sent<P: Protocol>(trace: &Trace<P>, from: u32) -> Vec<(MessageId, bool)> {
     let mut arrived = None;
     let mut sent = Vec::new();

@@ -1,9 +1,8 @@
-//! A short name for a state: two stories that have come to the same state go on alike.
+//! State hashing for the counterexample search: schedules that reach the same state have the same future.
 //!
-//! It is a hash of what the servers, the late messages and the history look like when printed. Times count by their
-//! order alone: whether a message came after 3 ms or after 4 ms changes nothing that comes later. Timers are left out.
-//! They run out between two scenes or not at all. What a server has drawn by chance is left out, too: it only names
-//! such a timer.
+//! The hash covers the `Debug` output of the replicas, the held messages and the history. Times are reduced to their
+//! relative order, because whether a message took 3 ms or 4 ms changes nothing later. Timers are omitted, since they
+//! fire between phases or not at all. So are a replica's random numbers, which only identify such timers.
 
 use std::fmt::{self, Debug, Write};
 
@@ -14,15 +13,15 @@ use crate::protocol::Protocol;
 use crate::trace::{Fate, Recording};
 use crate::world::World;
 
-/// Numbers of so many digits are drawn by chance. The latest time has one less.
+/// A number with at least this many digits is taken to be random. The latest possible time has one digit fewer.
 const DRAWN_LEN: usize = 10;
 
-/// Prints into a hash, and keeps the times apart.
+/// A `fmt::Write` sink that hashes its input and collects times separately.
 #[derive(Default)]
 struct Printer {
     hash: Fnv1a,
     times: Vec<u64>,
-    /// Whether a time has begun, which is printed as `Tick(5000)`.
+    /// Whether the next number is a time, which `Debug` prints as `Tick(5000)`.
     is_time: bool,
 }
 
@@ -39,7 +38,7 @@ impl Write for Printer {
 }
 
 impl Printer {
-    /// Takes in a word of what is printed. Only names in the source are longer than 16 bytes.
+    /// Hashes one formatted token by its first and last eight bytes. Only identifiers are longer than 16 bytes.
     fn take(&mut self, text: &[u8]) {
         if text.len() >= DRAWN_LEN && text[0].is_ascii_digit() {
             return;
@@ -54,7 +53,7 @@ impl Printer {
         self.hash.word(last);
     }
 
-    /// Takes in what printing it would, in a fraction of the time.
+    /// Hashes the same information as formatting the operation would, but much faster.
     fn take_operation(&mut self, operation: &Operation) {
         let Operation { id: _, client, replica, key, action, invoked, received, returned, outcome, after } = operation;
         self.take(&[*client, *replica]);
@@ -67,7 +66,7 @@ impl Printer {
     }
 }
 
-/// The name of the state that a story has come to. `more` is what the story itself knows of its state.
+/// Hashes the state that a schedule has reached. `extra` is the schedule's own part of that state.
 pub fn fingerprint<P: Protocol<Replica: Debug>>(world: &World<'_, P>, more: impl Debug) -> u64 {
     let mut printer = Printer::default();
     for (replica, is_up) in world.replicas() {
@@ -87,12 +86,12 @@ pub fn fingerprint<P: Protocol<Replica: Debug>>(world: &World<'_, P>, more: impl
     hash.mixed()
 }
 
-/// The name of a server: the protocol's own, if there is one.
+/// Hashes a replica, with the protocol's own digest if it has one.
 pub fn digest<P: Protocol<Replica: Debug>>(server: &P::Replica) -> u64 {
     P::digest(server).unwrap_or_else(|| printed(server))
 }
 
-/// The name of what is printed, without its times.
+/// Hashes a value's `Debug` output, ignoring times.
 pub fn printed(of: &impl Debug) -> u64 {
     let mut printer = Printer::default();
     let _ = write!(printer, "{of:?}");

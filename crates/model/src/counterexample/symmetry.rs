@@ -1,9 +1,10 @@
-//! Which servers something can happen to, where many of them are alike. Sets of servers have a bit for each.
+//! Symmetry reduction: chooses which replicas a move may target when many are interchangeable. Sets of replicas are
+//! bitmasks.
 
 use crate::world::Setup;
 
-/// The servers that need to be named, a bit each: those that something has happened to, and of the others, which are
-/// all alike, the first one that holds every key and the first spare one.
+/// Returns the replicas that a move needs to consider: the touched ones, the first untouched home replica and the first
+/// untouched spare.
 pub fn named(touched: u32, n_homes: u8, n_replicas: u8) -> u32 {
     let first = |mut among: std::ops::Range<u8>| {
         among.find(|replica| touched >> replica & 1 == 0).map_or(0, |replica| 1 << replica)
@@ -11,14 +12,14 @@ pub fn named(touched: u32, n_homes: u8, n_replicas: u8) -> u32 {
     touched | first(0..n_homes) | first(n_homes..n_replicas)
 }
 
-/// Who can be cut off from the others, a bit for each server: a data centre, where there are some, otherwise any half
-/// or less. Of the servers that nothing has happened to, the first ones stand for all.
+/// Returns the groups that can be partitioned from the rest: each site if there are sites, and otherwise any group of
+/// at most half of the replicas. Among untouched replicas, the first ones represent all.
 pub fn parts(Setup { n_replicas: n, network, .. }: &Setup, touched: u32) -> Vec<u32> {
     if let Some(sites) = network.sites {
         let of_site = |site: u8| (0..*n).filter(|it| sites.of_replica(*it) == site).fold(0, |all, it| all | 1 << it);
         return (0..sites.n).map(of_site).collect();
     }
-    // Each part of those that something has happened to, with any number of those that are alike.
+    // Every subset of the touched replicas, combined with any number of untouched ones.
     let (mut parts, mut part) = (Vec::new(), touched);
     loop {
         parts.push(part);
@@ -34,7 +35,7 @@ pub fn parts(Setup { n_replicas: n, network, .. }: &Setup, touched: u32) -> Vec<
     parts
 }
 
-/// How many servers may be down at a time: fewer than half, but one of two.
+/// Returns how many replicas may be down at once: a minority, but at least one.
 pub fn n_down_max(n_replicas: u8) -> u8 {
     (n_replicas.saturating_sub(1) / 2).max(1)
 }

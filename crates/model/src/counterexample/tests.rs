@@ -1,4 +1,4 @@
-//! What is found, against all stories of small scopes.
+//! Tests of the counterexample search, against exhaustive search on small scopes.
 
 use super::quiescent::{Cluster, Rest};
 use super::schedule::Move;
@@ -13,7 +13,7 @@ use crate::protocols::raft::{Raft, Rule, Rules};
 use crate::scenario::{Action, Wait, parse_steps, write_steps};
 use expect_test::{Expect, expect};
 
-/// The quorum lab's settings.
+/// Returns a specification with the quorum lab's settings.
 fn quorum(protocol: Leaderless, property: Property, n_steps: u8, n_late: u8) -> Question<Leaderless> {
     let latency = Latency::Uniform { min: Tick(2_000), max: Tick(8_000) };
     asked(protocol, latency, property, (n_steps, n_late))
@@ -37,13 +37,13 @@ fn asked(
     Question { n_homes: protocol.n, protocol, setup, property, scope, long: None }
 }
 
-/// Everything that can happen in a cluster, with nothing left out: each server, each message, whoever asks.
+/// Exhaustive search without reductions, over every replica, message and client.
 struct Everything<'a, P: Protocol> {
     question: &'a Question<P>,
 }
 
 impl<P: Protocol> Everything<'_, P> {
-    /// The cost of the shortest story that breaks the promise.
+    /// Returns the cost of the shortest schedule that violates the property.
     fn shortest(&mut self) -> Option<(u8, u8)> {
         let Scope { n_steps, n_late, .. } = self.question.scope;
         let costs = (0..=n_steps).flat_map(|steps| (0..=n_late).map(move |late| (steps, late)));
@@ -82,7 +82,7 @@ impl<P: Protocol> Everything<'_, P> {
             (at, done.journeys.partition_point(|it| it.sent < at) as u32)
         });
         let is_ask = story.last().is_some_and(|step| matches!(step.deed, Action::Ask(_)));
-        // What is late must have been sent by then, or its number is another message's.
+        // A delayed message must have been sent by then, or its id would refer to a different message.
         let times = times.filter(|(_, n_sent)| from <= *n_sent);
         let times: Vec<_> = times.chain(last.filter(|_| is_ask).map(|at| (at, from))).collect();
         for (at, from) in times {
@@ -107,7 +107,7 @@ impl<P: Protocol> Everything<'_, P> {
         breaks
     }
 
-    /// All steps that can come next, also those that change nothing.
+    /// Returns every possible next step, including no-ops.
     fn all(&self, story: &[Step]) -> Vec<Action> {
         let asks = story.iter().filter(|step| matches!(step.deed, Action::Ask(_))).count() as u8;
         let is_write = |step: &&Step| matches!(&step.deed, Action::Ask(ask) if ask.action != Some(Command::Read));
@@ -118,7 +118,7 @@ impl<P: Protocol> Everything<'_, P> {
             (0..=asks).fold(faults, |text, c| format!("{text};0 read c{c} r{r} x;0 write c{c} r{r} x={value}"))
         };
         let steps = (0..3).flat_map(|r| parse_steps(&text(r)).0).map(|step| step.deed);
-        // One of three may be down.
+        // At most one of the three replicas may be down.
         let n = |is: fn(&Action) -> bool| story.iter().filter(|step| is(&step.deed)).count();
         let is_one_down = n(|it| matches!(it, Action::Crash(_))) > n(|it| matches!(it, Action::Restart(_)));
         let may_be = |it: &Action| !is_one_down || !matches!(it, Action::Crash(_));
@@ -147,7 +147,7 @@ const PROMISES: [Property; 7] = [
 
 #[test]
 fn no_shorter_story_breaks_a_promise_than_the_one_that_is_found() {
-    // All messages take the same time: otherwise a story may be shorter for one server than for another by luck alone.
+    // Use constant latency, or random draws would break the symmetry between replicas.
     let latency = Latency::Constant(Tick(2_000));
     for (r, w) in [(1, 1), (2, 2)] {
         for (property, scope) in PROMISES.into_iter().flat_map(|it| [(it, (1, 2)), (it, (2, 1))]) {
@@ -160,8 +160,7 @@ fn no_shorter_story_breaks_a_promise_than_the_one_that_is_found() {
     }
 }
 
-/// What is found with these settings alone, and in how many runs at most: a slow telephone tries some 1,500 in a
-/// second.
+/// Asserts the counterexample found and a bound on the number of runs. A slow phone manages about 1,500 runs a second.
 fn check(protocol: Leaderless, property: Property, n_runs_max: u32, expect: Expect) {
     let answer = job::run(Search::new(quorum(protocol, property, 3, 3)));
     expect.assert_eq(&answer.found.map(|found| write_steps(&found.steps)).unwrap_or_default());
@@ -198,11 +197,11 @@ fn what_holds_is_excluded_and_not_found() {
     check(Leaderless::new(3, 2, 2), Property::NoStaleRead, 15_000, expect![""]);
 }
 
-// --- Long stories
+// Deep search.
 
 const BEAT: Tick = Tick(50_000);
 
-/// The Raft lab's settings.
+/// Returns a specification with the Raft lab's settings.
 fn raft(rules: Rules, property: Property, n_long: u8) -> Question<Raft> {
     let latency = Latency::Uniform { min: Tick(1_000), max: Tick(10_000) };
     let setup = Setup {
@@ -216,7 +215,7 @@ fn raft(rules: Rules, property: Property, n_long: u8) -> Question<Raft> {
     Question { scope, long: Some(Long::new(BEAT)), ..question }
 }
 
-/// What long stories alone find, or up to how many steps they find nothing.
+/// Runs only the deep search. Returns its counterexample, or the depth up to which there is none.
 fn long(question: &Question<Raft>) -> Result<Counterexample, u8> {
     let mut search = question.long_search().expect("long stories are asked for");
     loop {
@@ -226,7 +225,7 @@ fn long(question: &Question<Raft>) -> Result<Counterexample, u8> {
     }
 }
 
-/// Whether a story with so many more steps breaks the promise: nothing is left out, and no state is known again.
+/// Returns whether `n_left` more moves can violate the property, by brute force without reductions or a visited set.
 fn breaks(cluster: &Cluster<'_, Raft>, rest: &Rest<Raft>, story: &mut Vec<Move>, n_left: u8) -> bool {
     if n_left == 0 {
         return cluster.is_broken(rest);

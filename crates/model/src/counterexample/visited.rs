@@ -1,14 +1,14 @@
-//! What a search knows of the states that it has met, by their fingerprints.
+//! The search's visited set: an open-addressing hash table keyed by state fingerprints.
 //!
-//! A fingerprint is a hash already, so its last bits say where it stands. Nothing can be listed, so no result depends
-//! on an order.
+//! A fingerprint is already a hash, so its low bits are used directly as the slot index. The table cannot be iterated,
+//! so no result depends on its order.
 
-/// Marks a place that is free. A fingerprint of that value counts as the next one.
+/// Marks an empty slot. A fingerprint with this value is treated as the next higher one.
 const FREE: u64 = 0;
-/// How many places there are at first; always a power of two.
+/// Initial number of slots. The capacity is always a power of two.
 const PLACES_MIN: usize = 1 << 10;
 
-/// A value for each fingerprint.
+/// A set of fingerprints, optionally with a value for each.
 #[derive(Default)]
 pub struct Known<T = ()> {
     places: Vec<(u64, T)>,
@@ -20,7 +20,7 @@ impl<T: Copy + Default> Known<T> {
         self.len
     }
 
-    /// The value of a fingerprint, which is found out if it is new.
+    /// Returns the fingerprint's value, computing and inserting it if it is absent.
     pub fn get_or(&mut self, print: u64, find_out: impl FnOnce() -> T) -> T {
         if self.len * 4 >= self.places.len() * 3 {
             self.grow();
@@ -34,7 +34,7 @@ impl<T: Copy + Default> Known<T> {
         self.places[at].1
     }
 
-    /// Where a fingerprint stands, or the free place where it belongs.
+    /// Returns the fingerprint's slot, or the empty slot where it belongs (linear probing).
     fn place(&self, print: u64) -> usize {
         let last = self.places.len() - 1;
         let mut at = print as usize & last;
@@ -54,7 +54,7 @@ impl<T: Copy + Default> Known<T> {
 }
 
 impl Known {
-    /// Notes a fingerprint; whether it is new.
+    /// Inserts a fingerprint and returns whether it was new.
     pub fn insert(&mut self, print: u64) -> bool {
         let before = self.len;
         self.get_or(print, || ());

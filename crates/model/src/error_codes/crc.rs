@@ -1,43 +1,44 @@
-//! CRC-32, the cyclic redundancy check of Ethernet, zip files and PNG pictures.
+//! CRC-32, the cyclic redundancy check of Ethernet, zip and PNG, and a search for the errors that it misses.
 //!
-//! The message counts as one long binary number. The checksum is the remainder of its division by a fixed 33-bit number
-//! without carries, the [`Polynomial`]. Changed bits stay unnoticed if and only if they are a multiple of it. Whether
-//! few bits can be one depends on how far apart they may be, which is how long the message is ([`unnoticed`]).
+//! The checksum is the remainder of dividing the message by a 33-bit generator [`Polynomial`] over GF(2). An error goes
+//! undetected if and only if it is a multiple of the generator. Whether a few flipped bits can form such a multiple
+//! depends on how far apart they can be, that is, on the message length ([`undetected_error`]).
 
-/// A generator, the lowest power in the highest bit. The 33rd bit is always set and left out.
+/// A generator polynomial in reflected form (lowest power in the highest bit). The x³² term is implicit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Polynomial(u32);
 
-/// Of CRC-32.
+/// The CRC-32 generator.
 pub const IEEE: Polynomial = Polynomial(0xedb8_8320);
-/// Of CRC-32C (Castagnoli 1993), which iSCSI, ext4 and Btrfs use.
+/// The CRC-32C generator (Castagnoli 1993), used by iSCSI, ext4 and Btrfs.
 pub const CASTAGNOLI: Polynomial = Polynomial(0x82f6_3b78);
 
-/// CRC-32 notices every change of fewer bits in a message of eight characters and its checksum.
+/// Hamming distance of CRC-32 for eight-byte messages: every error of fewer bits is detected.
 pub const DISTANCE: u32 = 8;
 
 impl Polynomial {
-    /// The remainder, one bit further.
+    /// Advances the remainder by one bit.
     fn step(self, remainder: u32) -> u32 {
         remainder >> 1 ^ if remainder % 2 == 1 { self.0 } else { 0 }
     }
 
-    /// What each of so many places leaves, from the last bit of the checksum back.
+    /// Returns the remainders of single-bit errors at `n` positions, counting back from the checksum's last bit.
     fn remainders(self, n: usize) -> Vec<u32> {
         std::iter::successors(Some(1 << 31), |remainder| Some(self.step(*remainder))).take(n).collect()
     }
 }
 
-/// The CRC-32 of some bytes.
+/// Computes the CRC-32 of `bytes`.
 pub fn checksum(bytes: &[u8]) -> u32 {
     let byte = |remainder, byte: &u8| (0..8).fold(remainder ^ u32::from(*byte), |remainder, _| IEEE.step(remainder));
     !bytes.iter().fold(!0, byte)
 }
 
-/// The shortest way to change so many bits, 3 to 5, that stays unnoticed: their places, counted back from the last bit
-/// of the checksum, which is 0 and changes, too. None if there is no such way, however long the message.
+/// Finds the shortest undetected error pattern with `n_flips` bits (3 to 5). Returns the bit positions, counting back
+/// from the checksum's last bit, which is position 0 and always flipped. Returns `None` if there is no such pattern at
+/// any message length.
 pub fn unnoticed(polynomial: Polynomial, n_flips: u32) -> Option<Vec<u32>> {
-    // With an even number of ones, all its multiples have one, too. The 33rd bit is one of them.
+    // If the generator has an even number of terms (including the implicit one), so do all its multiples.
     let is_even = polynomial.0.count_ones() % 2 == 1;
     if is_even && n_flips % 2 == 1 {
         return None;
@@ -46,11 +47,11 @@ pub fn unnoticed(polynomial: Polynomial, n_flips: u32) -> Option<Vec<u32>> {
     (9..).find_map(|doublings| places(1 << doublings))
 }
 
-/// The shortest way among these places: some bits whose remainders add up to that of the first bit and others.
+/// Meet-in-the-middle search for the shortest pattern that includes position 0 and whose remainders XOR to zero.
 fn search(remainders: &[u32], n_flips: u32) -> Option<Vec<u32>> {
     let mut known: Vec<(u32, [u32; 2])> = sums(remainders, if n_flips > 4 { 2 } else { 1 }).collect();
     known.sort_unstable();
-    // Most sums are not there, which this says at once.
+    // A prefilter on the top 16 bits rejects most lookups without a binary search.
     let mut is_there = vec![false; 1 << 16];
     for (sum, _) in &known {
         is_there[(sum >> 16) as usize] = true;
@@ -74,10 +75,10 @@ fn search(remainders: &[u32], n_flips: u32) -> Option<Vec<u32>> {
     best
 }
 
-/// The remainders of all places after the first, or of all pairs of them, each with its places.
+/// Yields the remainder of each position after the first (`size` 1), or of each pair of them, with the positions.
 fn sums(remainders: &[u32], size: usize) -> impl Iterator<Item = (u32, [u32; 2])> {
     (1..remainders.len()).flat_map(move |a| {
-        // A place alone stands twice, and counts once.
+        // A single position is listed twice but contributes once.
         let others = if size == 1 { a..a + 1 } else { a + 1..remainders.len() };
         others.map(move |b| {
             let sum = if size == 1 { remainders[a] } else { remainders[a] ^ remainders[b] };
@@ -86,10 +87,10 @@ fn sums(remainders: &[u32], size: usize) -> impl Iterator<Item = (u32, [u32; 2])
     })
 }
 
-/// The longest message, in bits, in which every change of so many bits, 3 to 5, is noticed. None if its length does not
-/// matter.
+/// Returns the longest message, in bits, for which every error of `n_flips` bits (3 to 5) is detected, or `None` if
+/// that holds at any length.
 pub fn longest(polynomial: Polynomial, n_flips: u32) -> Option<u32> {
-    // The shortest block that can fool it reaches from the first place to the last, and 32 bits of it are the checksum.
+    // The shortest block with an undetected error spans the whole pattern, and 32 of its bits are the checksum.
     unnoticed(polynomial, n_flips)?.last().map(|last| last - 32)
 }
 
@@ -122,8 +123,8 @@ mod tests {
 
     #[test]
     fn seven_changed_bits_are_always_noticed_in_a_short_message() {
-        // An unnoticed change could also stand further back, so that the last bit changes. Then two sets of at most
-        // three other bits would cancel that bit.
+        // Any undetected error can be shifted so that it includes the last bit. Two sets of at most three other bits
+        // would then cancel that bit.
         let remainders = IEEE.remainders(96);
         let mut sums = vec![0];
         for _ in 0..3 {
@@ -133,7 +134,7 @@ mod tests {
             sums.sort_unstable();
             sums.dedup();
         }
-        // All sets of at most three bits have sums of their own, so no six bits cancel out either.
+        // All sets of at most three bits have distinct sums, so no six bits cancel out either.
         assert_eq!(sums.len(), 1 + 95 + 4_465 + 138_415);
         assert!(!sums.iter().any(|sum| sums.binary_search(&(sum ^ remainders[0])).is_ok()));
     }
@@ -145,7 +146,7 @@ mod tests {
         let mut bytes = vec![0_u8; 376];
         let before = checksum(&bytes);
         for place in &places {
-            // Bits travel the lowest first.
+            // Bits are transmitted least significant first.
             bytes[(last - place) as usize / 8] ^= 1 << ((last - place) % 8);
         }
         assert_eq!(checksum(&bytes), before);

@@ -1,23 +1,23 @@
-//! Hamming's code with a parity bit (1950): what memory with error correction (ECC) does with each 64 bits.
+//! Extended Hamming code (SECDED; Hamming 1950), as used by ECC memory for each 64-bit word.
 //!
-//! The bits have places from 1 to 71. The places whose number is a power of two hold check bits, and all others the
-//! message. The check bits are chosen so that the numbers of all places that hold a one add up to 0, without carry.
-//! If one bit changes, the sum is its place. If two change, the sum is that of both places, which says nothing about
-//! either; a parity bit over everything tells the two cases apart. Three changed bits look like one, somewhere else.
+//! Bit positions run from 1 to 71. Powers of two hold check bits and the others hold the message. The check bits make
+//! the XOR of the positions of all ones zero. After a single-bit error this XOR, the syndrome, is the flipped position.
+//! After a double-bit error it identifies neither position; an overall parity bit distinguishes the two cases. A
+//! triple-bit error looks like a single-bit error elsewhere.
 
 use super::{Block, N_BITS, Reading};
 
-/// The last place.
+/// The highest bit position.
 pub const PLACES: u32 = 71;
-/// In the check bits, the parity over everything. The others follow from the places.
+/// Mask of the overall parity bit. The other check bits are the XOR of the positions.
 const PARITY: u8 = 1 << 7;
 
-/// The places of the message's bits, the first bit first.
+/// Returns the positions of the message bits, most significant first.
 pub fn places() -> impl Iterator<Item = u8> {
     (1..=PLACES as u8).filter(|place| !place.is_power_of_two())
 }
 
-/// The check bits of a message.
+/// Computes the check bits of a message.
 pub fn check(message: u64) -> u8 {
     let ones = places().enumerate().filter(|(at, _)| message << at >> (N_BITS - 1) == 1);
     let sum = ones.fold(0, |sum, (_, place)| sum ^ place);
@@ -25,7 +25,7 @@ pub fn check(message: u64) -> u8 {
     sum | if parity == 1 { PARITY } else { 0 }
 }
 
-/// What a receiver makes of a block.
+/// Decodes a block, correcting one flipped bit or detecting two.
 pub fn read(Block { message, check: received }: Block) -> Reading {
     let is_odd = (message.count_ones() + received.count_ones()) % 2 == 1;
     let place = (check(message) ^ received as u8) & !PARITY;

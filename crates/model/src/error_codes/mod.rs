@@ -1,29 +1,32 @@
-//! Messages whose bits change on the way, and the codes that notice or repair it.
+//! Error-detecting and error-correcting codes, applied to a message with flipped bits.
 //!
-//! A message is eight characters, 64 bits. Each [`Code`] adds check bits that follow from them. The receiver gets both
-//! and has nothing else to go by:
+//! A message is eight bytes (64 bits). Each [`Code`] appends the following number of check bits:
 //!
 //! ```text
 //! parity           1   whether the number of ones is odd
-//! sum              8   the characters added up, without what does not fit into a byte
-//! CRC-32          32   the remainder of a division: see `crc`
-//! Hamming          8   the places of all ones, added without carry, and a parity bit: see `hamming`
-//! Reed–Solomon    32   four more characters: see `reed_solomon`
+//! sum              8   the sum of the bytes, modulo 256
+//! CRC-32          32   the remainder of a polynomial division: see `crc`
+//! Hamming          8   the XOR of the positions of all ones, and a parity bit: see `hamming`
+//! Reed–Solomon    32   four check bytes: see `reed_solomon`
 //! ```
 //!
-//! The first three can only say that something is wrong. The others also repair it, unless too much changed: then they
-//! may arrive at a message that nobody sent. How often that happens is in [`maths::codes`](crate::maths::codes).
+//! The first three only detect errors. The others also correct them, but may miscorrect if there are too many. For the
+//! probabilities, see [`maths::codes`](crate::maths::codes).
+//!
+//! The codes are implemented here because libraries lack what the lab needs: it evaluates a code ten thousand times
+//! within one key press, and the search for errors that CRC-32 misses needs the remainders of single bits. Tests
+//! compare them with published check values and with `crc32fast`.
 
 pub mod crc;
 pub mod hamming;
 pub mod reed_solomon;
 
-/// The bits of a message.
+/// Message length in bits.
 pub const N_BITS: u32 = 64;
-/// The characters of a message.
+/// Message length in bytes.
 pub const N_CHARACTERS: u32 = 8;
 
-/// What the check bits are made with.
+/// An error-detecting or error-correcting code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Code {
     Parity,
@@ -33,51 +36,52 @@ pub enum Code {
     ReedSolomon,
 }
 
-/// All codes, the cheapest first.
+/// All codes, cheapest first.
 pub const CODES: [Code; 5] = [Code::Parity, Code::Sum, Code::Crc, Code::Hamming, Code::ReedSolomon];
 
-/// A message with its check bits, or which of these bits changed. The first character and its highest bit come first.
+/// A codeword (a message with its check bits), or a mask of the bits flipped in one. Big-endian.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Block {
     pub message: u64,
-    /// The lowest [`Code::n_check`] bits.
+    /// The check bits, in the lowest [`Code::n_check`] bits.
     pub check: u32,
 }
 
-/// What a receiver makes of a block.
+/// Result of decoding a block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reading {
     /// The check bits match.
     Fine,
-    /// They do not, and nothing is repaired.
+    /// An error was detected and not corrected.
     Wrong,
-    /// They did not, and this is the repaired message.
+    /// An error was corrected; contains the corrected message.
     Repaired(u64),
 }
 
-/// How that compares with what was sent.
+/// Result of decoding, compared with the message that was sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CheckOutcome {
-    /// Nothing had changed, and the receiver says so.
+    /// No error occurred and none was reported.
     Unchanged,
+    /// The error was corrected.
     Repaired,
-    /// The receiver knows that something is wrong, and can ask for the message again.
+    /// The error was detected, so the receiver can request a retransmission.
     Noticed,
-    /// The receiver takes another message for the one that was sent.
+    /// The error was not detected, and the receiver accepts a wrong message.
     Unnoticed,
-    /// The receiver repaired it, and arrived at another message than the one that was sent.
+    /// The decoder miscorrected, and the receiver accepts a wrong message.
     Misrepaired,
 }
 
 impl CheckOutcome {
-    /// Whether the receiver trusts a message that nobody sent.
+    /// Returns whether the receiver accepts a wrong message (silent corruption).
     pub fn is_fooled(self) -> bool {
         matches!(self, CheckOutcome::Unnoticed | CheckOutcome::Misrepaired)
     }
 }
 
 impl Code {
-    /// How many check bits it adds.
+    /// Returns the number of check bits.
     pub fn n_check(self) -> u32 {
         match self {
             Code::Parity => 1,
@@ -86,7 +90,7 @@ impl Code {
         }
     }
 
-    /// The check bits of a message.
+    /// Computes the check bits of a message.
     pub fn check(self, message: u64) -> u32 {
         match self {
             Code::Parity => message.count_ones() % 2,
@@ -97,8 +101,8 @@ impl Code {
         }
     }
 
-    /// What the receiver makes of a block of which the last so many characters of the message never arrived. Their bits
-    /// mean nothing. Only Reed–Solomon can fill such a gap.
+    /// Decodes a block in which the last `n_lost` message bytes are erased, ignoring their contents. Only Reed–Solomon
+    /// can recover erasures.
     pub fn read(self, block: Block, n_lost: u32) -> Reading {
         match self {
             Code::ReedSolomon => reed_solomon::read(block, n_lost),
@@ -109,8 +113,8 @@ impl Code {
         }
     }
 
-    /// What comes of a message if these bits change, and the last so many characters never arrive. Also the message
-    /// that the receiver then trusts, if it trusts any.
+    /// Simulates sending a message with the given bit flips and its last `n_lost` bytes erased. Returns the outcome and
+    /// the message that the receiver accepts, if any.
     pub fn judge(self, message: u64, flips: Block, n_lost: u32) -> (CheckOutcome, Option<u64>) {
         let received = Block { message: message ^ flips.message, check: self.check(message) ^ flips.check };
         match self.read(received, n_lost) {
@@ -123,7 +127,7 @@ impl Code {
     }
 }
 
-/// The earlier name of [`CheckOutcome`].
+/// Former name of [`CheckOutcome`].
 pub use CheckOutcome as Outcome;
 
 #[cfg(test)]

@@ -1,21 +1,21 @@
-//! Reed–Solomon (1960): four more characters, which repair any two wrong ones or fill in any four missing ones.
+//! Reed–Solomon code (1960) with four check bytes, which correct any two errors or any four erasures.
 //!
-//! Characters count as numbers of a field with 256 elements, where adding is `^`. The check characters are chosen so
-//! that four sums over the block are zero: each character times a power of its own `root`. Wrong characters leave sums
-//! that are not zero, the syndromes. Each wrong character at a known place can be taken out of them at the cost of one
-//! syndrome ([`Syndromes::without`]); if the rest is then zero, these places explain everything. An unknown place costs
-//! a second syndrome, because it must be found first.
+//! Bytes are elements of GF(256), where addition is XOR. The check bytes make four sums over the block zero, each of
+//! every byte times a power of its position's `root`. Errors make these sums, the syndromes, non-zero. An error at a
+//! known position can be eliminated at the cost of one syndrome (`Syndromes::without`); if the remaining syndromes are
+//! zero, those positions account for all errors. An error at an unknown position costs a second syndrome, because it
+//! must be located first.
 //!
 //! The field, its generator and the roots are those of QR codes (ISO/IEC 18004).
 
 use super::{Block, N_CHARACTERS, Reading};
 
-/// Check characters.
+/// Number of check bytes.
 const N_CHECK: usize = 4;
-/// All characters of a block.
+/// Block length in bytes.
 const N_ALL: usize = N_CHARACTERS as usize + N_CHECK;
 
-/// The powers of 2 in the field.
+/// Powers of 2 in GF(256).
 static POWERS: [u8; 255] = {
     let (mut powers, mut at, mut power) = ([0; 255], 0, 1_u8);
     while at < 255 {
@@ -26,7 +26,7 @@ static POWERS: [u8; 255] = {
     powers
 };
 
-/// Which power of 2 a number is; 0 is none.
+/// Base-2 logarithms in GF(256). The entry for 0 is unused.
 static LOGARITHMS: [u8; 256] = {
     let (mut logarithms, mut at) = ([0; 256], 0);
     while at < 255 {
@@ -41,21 +41,21 @@ fn times(a: u8, b: u8) -> u8 {
     if a == 0 || b == 0 { 0 } else { POWERS[(logarithm(a) + logarithm(b)) % 255] }
 }
 
-/// One over a number that is not 0.
+/// Returns the multiplicative inverse of a non-zero element.
 fn inverse(number: u8) -> u8 {
     POWERS[(255 - usize::from(LOGARITHMS[usize::from(number)])) % 255]
 }
 
-/// What belongs to a place in a block of so many characters.
+/// Returns the error locator of a position in a block of `n` bytes.
 fn root(place: usize, n: usize) -> u8 {
     POWERS[n - 1 - place]
 }
 
-/// Sums that are all zero if nothing is wrong.
+/// The syndromes of a block; all zero for a valid codeword.
 #[derive(Clone, Copy)]
 struct Syndromes<const N: usize> {
     sums: [u8; N],
-    /// So many of them are left.
+    /// Number of syndromes that remain.
     n: usize,
 }
 
@@ -69,7 +69,7 @@ impl<const N: usize> Syndromes<N> {
         self.sums[..self.n].iter().all(|sum| *sum == 0)
     }
 
-    /// What is left once it no longer matters what stands at the place with this root.
+    /// Eliminates the position with this root, using up one syndrome.
     fn without(mut self, root: u8) -> Self {
         self.n -= 1;
         for at in 0..self.n {
@@ -79,7 +79,7 @@ impl<const N: usize> Syndromes<N> {
     }
 }
 
-/// The places that explain the syndromes: at most `n_max` of the `possible` ones.
+/// Finds at most `n_max` of the `possible` positions that account for the syndromes.
 fn wrong_places(syndromes: Syndromes<N_CHECK>, possible: &[usize], n_max: usize) -> Option<Vec<usize>> {
     if syndromes.are_zero() {
         return Some(Vec::new());
@@ -94,27 +94,27 @@ fn wrong_places(syndromes: Syndromes<N_CHECK>, possible: &[usize], n_max: usize)
     })
 }
 
-/// Puts right what stands at these places, at most `N` of them.
+/// Corrects the bytes at the given positions, of which there are at most `N`.
 fn repair<const N: usize>(block: &mut [u8], places: &[usize]) {
     let (n, syndromes) = (block.len(), Syndromes::<N>::of(block));
     for place in places {
         let own = root(*place, n);
         let others = || places.iter().filter(|other| *other != place).map(|other| root(*other, n));
-        // Taking out another place also multiplies what is wrong here by the sum of both roots.
+        // Eliminating another position also multiplies this position's error by the sum of the two roots.
         let left = others().fold(syndromes, Syndromes::without).sums[0];
         let factor = others().fold(1, |factor, other| times(factor, own ^ other));
         block[*place] ^= times(left, inverse(factor));
     }
 }
 
-/// The check characters of a message.
+/// Computes the check bytes of a message.
 pub fn check(message: u64) -> u32 {
     let mut all = characters(Block { message, check: 0 });
     repair::<N_CHECK>(&mut all, &[8, 9, 10, 11]);
     block(all).check
 }
 
-/// What a receiver makes of a block whose message lacks its last so many characters.
+/// Decodes a block in which the last `n_lost` message bytes are erased.
 pub fn read(received: Block, n_lost: u32) -> Reading {
     let n_lost = n_lost as usize;
     if n_lost > N_CHECK {
@@ -157,7 +157,7 @@ mod tests {
 
     #[test]
     fn the_check_characters_are_those_of_a_published_qr_code() {
-        // "Reed–Solomon codes for coders", Wikiversity: the data of a QR code of version 1-M and its ten characters.
+        // "Reed–Solomon codes for coders", Wikiversity: the data of a version 1-M QR code and its ten check bytes.
         let data = [0x40, 0xd2, 0x75, 0x47, 0x76, 0x17, 0x32, 0x06, 0x27, 0x26, 0x96, 0xc6, 0xc6, 0x96, 0x70, 0xec];
         let mut all = [0; 26];
         all[..16].copy_from_slice(&data);

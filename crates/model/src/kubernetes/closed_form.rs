@@ -1,23 +1,23 @@
-//! What can be said without running anything.
+//! Closed-form detection, recovery and scale-up times for the Kubernetes model.
 
 use super::{LEASE_S, LOOK_S, PODS_MAX, PROCESSOR, SCALE_S, Settings, TROUBLE_S};
 
-/// How long a silent node goes unnoticed, in seconds: at least and at most.
+/// Returns the minimum and maximum time to detect a failed node, in seconds.
 pub fn unnoticed_s(settings: &Settings) -> [u32; 2] {
     let grace_s = u32::from(settings.grace_s);
     [grace_s.saturating_sub(LEASE_S), grace_s + LOOK_S]
 }
 
-/// How long its pods are missing, in seconds: at least and at most.
+/// Returns the minimum and maximum time until a failed node's pods are replaced, in seconds.
 pub fn replaced_s(settings: &Settings) -> [u32; 2] {
     unnoticed_s(settings).map(|unnoticed| unnoticed + u32::from(settings.toleration_s) + u32::from(settings.start_s))
 }
 
-/// When the autoscaler has made enough pods, in seconds after the load has grown; nothing if it never does.
+/// Returns the seconds from the load increase until the autoscaler has enough pods, or `None` if it never does.
 ///
-/// Each round multiplies the pods by (limit / request) / target, but at most doubles them or adds four. It takes as
-/// long as a pod's start, up to the next look, and one look more. Where pods may use more than twice their target, the
-/// autoscaler may be quicker, since it also looks within a round.
+/// Each round multiplies the pods by (limit / request) / target, but at most doubles them or adds four. A round lasts a
+/// pod's start-up time, rounded up to the sync period, plus one more period. If the CPU limit is more than twice the
+/// target, the autoscaler may be faster, since it also syncs within a round.
 pub fn enough_s(settings: &Settings) -> Option<u32> {
     let target = u32::from(settings.target_percent?);
     let (limit, start_s) = (u32::from(settings.limit), u32::from(settings.start_s));
@@ -34,22 +34,22 @@ pub fn enough_s(settings: &Settings) -> Option<u32> {
     Some((at_s + start_s).saturating_sub(round_s))
 }
 
-/// How many pods an update may make in excess, and how many may be missing meanwhile.
+/// Returns a rolling update's `maxSurge` and `maxUnavailable`, in pods.
 pub fn update_room(settings: &Settings, n_wanted: u32) -> [u32; 2] {
     let surge = (n_wanted * u32::from(settings.surge_percent)).div_ceil(100);
     let unavailable = n_wanted * u32::from(settings.unavailable_percent) / 100;
-    // Without any room no update could begin.
+    // If both were zero, the update could not start.
     [surge, if surge == 0 { unavailable.max(1) } else { unavailable }]
 }
 
-/// When every request is answered after a node fell silent, in seconds: at least and at most. The other nodes may be
-/// able to do its work, once it gets no more requests.
+/// Returns the minimum and maximum time from a node failure until no request fails, in seconds. If the other nodes can
+/// absorb the load, this is just the detection time.
 pub fn answered_s(settings: &Settings) -> [u32; 2] {
     let (n, n_nodes) = (u32::from(settings.n_pods), u32::from(settings.n_nodes));
     // The last node has the fewest pods.
     let n_silent = n / n_nodes;
     let can_do = (n - n_silent) * u32::from(settings.limit) * PROCESSOR;
-    // A pod that starts within a second gets no request before it can answer, even if nothing asks whether it is ready.
+    // A pod that starts within a second gets no request too early, even without a readiness probe.
     let is_never_early = settings.has_readiness || settings.start_s <= 1;
     match () {
         () if n_silent == 0 => [0, 0],

@@ -1,18 +1,18 @@
-//! What happened in a run, as sentences.
+//! Event log of a Kubernetes run, with the sentences shown to the user.
 
 use std::fmt;
 
 use super::{DEADLINE_S, Trouble, Version};
 use crate::placement::ring::letters;
 
-/// Something that happened.
+/// A timestamped event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {
     pub at_s: u32,
     pub what: EventKind,
 }
 
-/// What kind of event it is, and how many pods it concerns.
+/// The kind of an event; `n` is the number of pods affected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EventKind {
     Trouble {
@@ -21,28 +21,28 @@ pub enum EventKind {
         node: u8,
         times: u8,
     },
-    /// The database answers quickly again.
+    /// The database has recovered.
     DatabaseWell,
-    /// A node counts as not ready.
+    /// A node is marked not ready.
     Noticed {
         node: u8,
     },
-    /// The pods of such a node are deleted.
+    /// The pods of a not-ready node are evicted.
     Deleted {
         node: u8,
         n: u8,
     },
-    /// The autoscaler asks for more pods. They are so busy, in per cent of what they asked for.
+    /// The autoscaler scales up. `busy_percent` is the CPU utilisation, in percent of the request.
     Scaled {
         from: u8,
         to: u8,
         busy_percent: u16,
     },
-    /// New pods are made.
+    /// Pods are created.
     Made {
         n: u8,
     },
-    /// Pods can answer.
+    /// Pods have finished starting.
     Started {
         n: u8,
     },
@@ -50,13 +50,13 @@ pub enum EventKind {
     Replaced {
         n: u8,
     },
-    /// It is over.
+    /// The rolling update is complete.
     Updated,
-    /// It has not moved on for long.
+    /// The rolling update has exceeded its progress deadline.
     Stuck {
         n: u8,
     },
-    /// The liveness probes of pods failed, so their containers are ended.
+    /// Containers are killed because their liveness probes failed.
     Killed {
         n: u8,
     },
@@ -64,14 +64,14 @@ pub enum EventKind {
     Crashed {
         n: u8,
     },
-    /// Containers that ended are started again after a pause; 0 for at once.
+    /// Containers will be restarted after a backoff of `pause_s` seconds, which may be 0.
     Pausing {
         n: u8,
         pause_s: u16,
     },
 }
 
-/// So many pods, as the subject of a sentence.
+/// Formats a pod count, such as "3 new pods".
 fn pods(n: u8, kind: &str) -> String {
     let s = if n == 1 { "" } else { "s" };
     format!("{n} {kind}pod{s}")

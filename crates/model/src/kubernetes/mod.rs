@@ -1,25 +1,29 @@
-//! How Kubernetes repairs a service, second by second, and what users feel meanwhile.
+//! Simulation of Kubernetes self-healing, second by second, and of the failed requests that users see meanwhile.
 //!
-//! Nothing here is left to chance, and all numbers are whole. Every pod asks for one processor, which does
-//! [`PROCESSOR`] units of work a second. The rules are those of Kubernetes 1.32 with its defaults:
+//! There is no randomness, and all numbers are integers. Nearly all of an outage is spent waiting for a controller, so
+//! a run's events show what is waiting for what; [`closed_form`] gives the same times without a run. Where the phase of
+//! two timers matters, as with lease renewals and the node monitor, it is a setting whose default is the worst case.
 //!
-//! 1. The requests are shared out evenly to all pods that are *ready*, as far as Kubernetes knows. What a pod cannot do
-//!    fails, and so does what is sent to a pod that is gone or has not started yet.
-//! 2. A node renews its lease every [`LEASE_S`] seconds, and a controller looks every [`LOOK_S`] seconds. A node that
-//!    was silent for longer than `grace_s` is *not ready*: its pods get no more requests. They are deleted
-//!    `toleration_s` later, and only then does their Deployment make new ones on other nodes.
-//! 3. A rolling update keeps within `surge_percent` more and `unavailable_percent` fewer pods than wanted. It waits
-//!    until new pods are ready, and never goes back.
-//! 4. A container that ended starts again at once, then after pauses of 10, 20, 40 … 300 s. The pauses begin anew after
-//!    ten minutes without an end.
-//! 5. Every [`SCALE_S`] seconds the autoscaler compares how busy the pods are with its target. A pod counts once it has
-//!    been ready for as long, and as idle until then. It adds at most as many pods as there are, or four.
+//! Every pod requests one CPU, which does [`PROCESSOR`] units of work a second. The rules are those of Kubernetes 1.32
+//! with its defaults:
+//!
+//! 1. Requests are spread evenly over the pods that Kubernetes considers *ready*. Requests beyond a pod's capacity fail,
+//!    as do those sent to a pod that is unreachable or still starting.
+//! 2. A node renews its lease every [`LEASE_S`] seconds, and the node controller checks every [`NODE_MONITOR_S`] seconds.
+//!    A node that has been silent for longer than `grace_s` is *not ready*, and its pods get no more requests. They are
+//!    evicted `toleration_s` later, and only then does their Deployment create replacements on other nodes.
+//! 3. A rolling update stays within `surge_percent` above and `unavailable_percent` below the desired replica count. It
+//!    waits for new pods to become ready, and never rolls back.
+//! 4. A container that exits is restarted at once, then with a backoff of 10, 20, 40 … 300 s (CrashLoopBackOff). The
+//!    backoff resets after ten minutes without an exit.
+//! 5. Every [`SCALE_S`] seconds the horizontal pod autoscaler compares CPU utilisation with its target. A pod counts as
+//!    idle until it has been ready for that long. One step at most doubles the pods or adds four, whichever is more.
 //!
 //! Sources: the defaults in `nodelifecycle/config/v1alpha1`, `defaulttolerationseconds/admission.go`, `apps/v1`,
-//! `core/v1`, `podautoscaler/config` and `autoscaling/v2`, and the pauses in `kubelet.go`.
+//! `core/v1`, `podautoscaler/config` and `autoscaling/v2`, and the backoff in `kubelet.go`.
 //!
-//! Left out: nodes without room for another pod, the scheduler's taste, fewer pods after the load has fallen, pods that
-//! take time to end, and clients that try again (see [`crate::requests`]).
+//! Not modelled: full nodes, scheduler preferences, scaling down, graceful termination, and client retries (see
+//! [`crate::retry_storm`]).
 
 pub mod closed_form;
 mod event;
@@ -31,89 +35,93 @@ pub use run::run;
 pub use crate::deprecated::in_kubernetes::*;
 use crate::prng::{Fnv1a, short_name};
 
-/// What a processor does in a second.
+/// Units of work that one CPU does per second (millicores).
 pub const PROCESSOR: u32 = 1_000;
-/// When the trouble begins, in seconds.
+/// Start of the incident, in seconds.
 pub const TROUBLE_S: u32 = 60;
-/// How often a node says that it is there, and how often that is looked at.
+/// Interval between a node's lease renewals, in seconds.
 pub const LEASE_S: u32 = 10;
+/// Interval between the node controller's checks, in seconds.
 pub const LOOK_S: u32 = 5;
-/// How often the autoscaler looks, and how long a pod has to be ready before it counts.
+/// The autoscaler's sync period in seconds, which is also how long a pod must be ready before it counts.
 pub const SCALE_S: u32 = 15;
-/// The most pods that the autoscaler asks for.
+/// The autoscaler's maximum replica count.
 pub const PODS_MAX: u32 = 100;
-/// After so long without progress a rolling update is reported as stuck, in seconds.
+/// Progress deadline: seconds without progress after which a rolling update is reported as stuck.
 pub const DEADLINE_S: u32 = 600;
 
-/// What goes wrong, or changes, a minute after the start.
+/// The fault or change that occurs a minute into the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Trouble {
-    /// The last node falls silent, and stays so.
+    /// The last node becomes permanently unreachable.
     Silent,
-    /// `load_times` as many requests come.
+    /// The request rate grows by a factor of `load_times`.
     Load,
     /// A new version is rolled out.
     Update,
-    /// The database is slow for `slow_s`: users wait for their answers, and a probe that asks it fails.
+    /// The database is slow for `slow_s`: responses are delayed, and a probe that queries it fails.
     Database,
-    /// Every pod crashes, and again at the end of each start.
+    /// Every pod crashes, and crashes again whenever it finishes starting.
     Bug,
 }
 
-/// What a new version is like.
+/// Behaviour of the version that is rolled out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Version {
     Good,
-    /// Each request takes it twice as much work.
+    /// Each request needs twice as much work.
     Slow,
     /// It never becomes ready.
     Broken,
 }
 
-/// All that a run depends on.
+/// All inputs of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Settings {
     /// 1 to 10.
     pub n_nodes: u8,
-    /// How many pods are wanted; 1 to 50.
+    /// Desired replica count; 1 to 50.
     pub n_pods: u8,
-    /// How busy each pod is before the trouble, in thousandths of the processor that it asked for; up to 1,000.
+    /// CPU utilisation of each pod before the incident, in thousandths of its request; up to 1,000.
     pub busy_permille: u16,
-    /// How many processors a pod may use; 1 to 10. Each asked for one.
+    /// CPU limit of a pod, as a multiple of its request of one CPU; 1 to 10.
     pub limit: u8,
-    /// How long a container takes until it can answer, in seconds; 1 to 300.
+    /// Container start-up time, in seconds; 1 to 300.
     pub start_s: u16,
+    /// The incident to simulate.
     pub trouble: Trouble,
-    /// 2 to 10.
+    /// Load factor of [`Incident::Load`]; 2 to 10.
     pub load_times: u8,
     pub version: Version,
-    /// In seconds.
+    /// Duration of [`Incident::Database`], in seconds.
     pub slow_s: u16,
-    /// How long a node may be silent, in seconds; at least 20.
+    /// Node monitor grace period, in seconds; at least 20.
     pub grace_s: u16,
-    /// How long the pods of a node that is not ready are left alone, in seconds.
+    /// Time for which pods tolerate a not-ready node before they are evicted, in seconds.
     pub toleration_s: u16,
-    /// How much earlier than at worst the silence is noticed, in seconds. It depends on when the node spoke last and on
-    /// when the controller looks; up to [`LEASE_S`] and [`LOOK_S`] together.
+    /// Timer phase: how many seconds earlier than the worst case the node failure is detected. It depends on the node's
+    /// last lease renewal and the controller's next check; at most [`LEASE_S`] + [`NODE_MONITOR_S`].
     pub luck_s: u8,
-    /// Whether a pod gets requests only once it can answer.
+    /// Whether a readiness probe keeps requests away from a pod until it has started.
     pub has_readiness: bool,
-    /// Whether the liveness probe asks the database.
+    /// Whether the liveness probe queries the database.
     pub asks_database: bool,
-    /// How often the liveness probe asks, in seconds, and after how many failures in a row the container is restarted.
+    /// Period of the liveness probe, in seconds.
     pub probe_s: u8,
+    /// Failure threshold: consecutive liveness failures after which the container is restarted.
     pub n_failures: u8,
-    /// How many more and how many fewer pods than wanted there may be during an update, in per cent of them.
+    /// `maxSurge` of a rolling update, in percent of the desired replica count.
     pub surge_percent: u8,
+    /// `maxUnavailable` of a rolling update, in percent of the desired replica count.
     pub unavailable_percent: u8,
-    /// How busy pods should be, in per cent of the processor that each asked for; none without an autoscaler.
+    /// The autoscaler's target CPU utilisation, in percent of the request; `None` disables autoscaling.
     pub target_percent: Option<u8>,
-    /// How long the run is, in seconds; up to an hour.
+    /// Length of the run, in seconds; up to an hour.
     pub end_s: u16,
 }
 
 impl Settings {
-    /// Ten pods on three nodes, of which one falls silent.
+    /// Ten pods on three nodes, one of which becomes unreachable.
     pub const DEFAULT: Settings = Settings {
         n_nodes: 3,
         n_pods: 10,
@@ -137,7 +145,7 @@ impl Settings {
         end_s: 900,
     };
 
-    /// The work of all requests in a second.
+    /// Returns the offered load in the given second, in units of work.
     pub fn asked(&self, second: u32) -> u32 {
         let is_more = self.trouble == Trouble::Load && second >= TROUBLE_S;
         let times = if is_more { self.load_times.into() } else { 1 };
@@ -145,77 +153,81 @@ impl Settings {
     }
 }
 
-/// What a pod does.
+/// State of a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stage {
-    /// Its container runs, and cannot answer yet.
+    /// The container is running but cannot serve yet.
     Starting,
     Working,
-    /// Its container crashed or was ended, and is not started again yet.
+    /// CrashLoopBackOff: the container crashed or was killed, and is waiting to be restarted.
     Paused,
-    /// It is on a node that is silent.
+    /// The pod's node is unreachable.
     Unreachable,
 }
 
-/// A pod in a second.
+/// State of a pod in one second.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PodMoment {
-    /// No two pods of a run have the same.
+    /// Unique within a run.
     pub id: u16,
     pub node: u8,
     pub stage: Stage,
-    /// Whether it gets requests.
+    /// Whether the pod is ready, and so receives requests.
     pub is_asked: bool,
-    /// Whether it has the new version.
+    /// Whether the pod runs the new version.
     pub is_new: bool,
-    /// How much work it gets, in per cent of what it can do.
+    /// Offered load, in percent of the pod's capacity.
     pub load_percent: u16,
 }
 
-/// A second of the run.
+/// State of the cluster in one second.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Moment {
-    /// The work of all requests, and of those that fail.
+    /// Offered load, in units of work.
     pub asked: u32,
+    /// Work of the requests that failed.
     pub failed: u32,
+    /// Desired replica count.
     pub n_wanted: u8,
-    /// By the order in which they were made.
+    /// Pods in order of creation.
     pub pods: Vec<PodMoment>,
 }
 
 impl Moment {
-    /// How many pods can answer.
+    /// Returns the number of pods that can serve requests.
     pub fn n_working(&self) -> usize {
         self.pods.iter().filter(|pod| pod.stage == Stage::Working).count()
     }
 
-    /// Failed requests of a thousand.
+    /// Returns the error rate in thousandths.
     pub fn failed_permille(&self) -> u32 {
         self.failed * 1_000 / self.asked.max(1)
     }
 }
 
-/// How it went.
+/// Result of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PlatformOutcome {
-    /// By second.
+    /// One snapshot per second.
     pub moments: Vec<Moment>,
     pub events: Vec<Event>,
 }
 
 impl PlatformOutcome {
-    /// For how long all requests would have had to fail to do as much harm, in milliseconds.
+    /// Returns the length of a total outage that would fail the same share of requests, in milliseconds.
     pub fn felt_ms(&self) -> u32 {
         let us = |moment: &Moment| u64::from(moment.failed) * 1_000_000 / u64::from(moment.asked.max(1));
         (self.moments.iter().map(us).sum::<u64>() / 1_000) as u32
     }
 
-    /// How long after the trouble the last request failed, in seconds: 0 if none did, and nothing if they still fail.
+    /// Returns the seconds from the incident to the last failed request: 0 if none failed, `None` if they still fail at
+    /// the end.
     pub fn answered_after_s(&self) -> Option<u32> {
         self.good_after_s(|moment| moment.failed == 0)
     }
 
-    /// How long after the trouble as many pods as wanted work, and no others are left; nothing if that never is so.
+    /// Returns the seconds from the incident until exactly the desired pods are working, all on one version; `None` if
+    /// that never happens.
     pub fn whole_after_s(&self) -> Option<u32> {
         self.good_after_s(|moment| {
             let n_new = moment.pods.iter().filter(|pod| pod.is_new).count();
@@ -224,19 +236,19 @@ impl PlatformOutcome {
         })
     }
 
-    /// How long after the trouble something holds, from then on until the end.
+    /// Returns the seconds from the incident until a condition holds for the rest of the run.
     fn good_after_s(&self, is_good: impl Fn(&Moment) -> bool) -> Option<u32> {
         let n_good = self.moments.iter().rev().take_while(|moment| is_good(moment)).count();
         let from_s = (self.moments.len() - n_good) as u32;
         (n_good > 0).then(|| from_s.saturating_sub(TROUBLE_S))
     }
 
-    /// The fewest pods that could answer in any second.
+    /// Returns the lowest number of working pods in any second.
     pub fn n_working_min(&self) -> usize {
         self.moments.iter().map(Moment::n_working).min().unwrap_or_default()
     }
 
-    /// A fingerprint of all that happened.
+    /// Returns a short hash of all snapshots.
     pub fn fingerprint(&self) -> String {
         let mut hash = Fnv1a::default();
         for moment in &self.moments {
@@ -252,7 +264,7 @@ impl PlatformOutcome {
     }
 }
 
-/// The earlier name of [`PlatformOutcome`].
+/// Deprecated alias of [`KubernetesOutcome`].
 #[deprecated(note = "now `PlatformOutcome`")]
 pub type Outcome = PlatformOutcome;
 

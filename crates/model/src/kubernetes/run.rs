@@ -1,4 +1,4 @@
-//! The pods, and what becomes of them in a second.
+//! The simulation loop: runs the kubelet, node controller, autoscaler and Deployment controller once per second.
 
 use super::closed_form::{unnoticed_s, update_room};
 use super::{
@@ -6,11 +6,11 @@ use super::{
     TROUBLE_S, Trouble, Version,
 };
 
-/// The first and the longest pause before a container starts again, in seconds.
+/// Initial and maximum restart backoff, in seconds.
 const PAUSE_S: u32 = 10;
 const PAUSE_MAX_S: u32 = 300;
 
-/// Runs it.
+/// Runs the simulation.
 pub fn run(settings: &Settings) -> PlatformOutcome {
     let mut platform = Platform::new(settings);
     for second in 0..settings.end_s.into() {
@@ -32,9 +32,9 @@ struct Platform<'a> {
     pods: Vec<Pod>,
     n_wanted: u32,
     n_made: u16,
-    /// Whether the node that falls silent counts as not ready.
+    /// Whether the failed node has been marked not ready.
     is_noticed: bool,
-    /// When the update last moved on; nothing once it is over.
+    /// Time of the rolling update's last progress; `None` if no update is running.
     moved_on_s: Option<u32>,
     moments: Vec<Moment>,
     events: Vec<Event>,
@@ -45,19 +45,19 @@ struct Pod {
     node: u8,
     is_new: bool,
     state: State,
-    /// Failures of its liveness probe in a row.
+    /// Consecutive liveness probe failures.
     n_failures: u8,
-    /// The pause before its next start but one, and when it was set.
+    /// Backoff for the next restart, and the time at which it was set.
     pause: Option<(u32, u32)>,
 }
 
 #[derive(Clone, Copy)]
 enum State {
-    /// Until then; never ready without a time.
+    /// Starting until the given second; `None` if it never becomes ready.
     Starting(Option<u32>),
-    /// Since then.
+    /// Working since the given second.
     Working(u32),
-    /// Until then.
+    /// Backing off until the given second.
     Paused(u32),
 }
 
@@ -84,7 +84,7 @@ impl<'a> Platform<'a> {
         self.events.push(Event { at_s: self.second, what: kind });
     }
 
-    /// Notes what happened to some pods, if there are any.
+    /// Records an event about `n` pods, unless `n` is zero.
     fn note_some(&mut self, n: usize, kind_of: fn(u8) -> EventKind) {
         if n > 0 {
             self.note(kind_of(n as u8));
@@ -99,7 +99,7 @@ impl<'a> Platform<'a> {
         self.is_on(Trouble::Database) && self.second < TROUBLE_S + u32::from(self.settings.slow_s)
     }
 
-    /// The node that falls silent.
+    /// Returns the node that fails in [`Incident::Silent`].
     fn last_node(&self) -> u8 {
         self.settings.n_nodes - 1
     }
@@ -108,7 +108,7 @@ impl<'a> Platform<'a> {
         self.is_on(Trouble::Silent) && pod.node == self.last_node()
     }
 
-    /// The trouble begins and ends.
+    /// Starts or ends the incident when it is due.
     fn trouble(&mut self) {
         let Settings { trouble, version, load_times: times, slow_s, .. } = *self.settings;
         if self.second == TROUBLE_S {
@@ -124,7 +124,7 @@ impl<'a> Platform<'a> {
         }
     }
 
-    /// Containers that were to start by now can answer, crash, or begin to start.
+    /// Advances containers whose start-up or backoff has finished.
     fn start(&mut self) {
         let (second, started_s) = (self.second, self.second + u32::from(self.settings.start_s));
         let has_bug = self.is_on(Trouble::Bug);
@@ -155,7 +155,7 @@ impl<'a> Platform<'a> {
         self.end_containers(crashed, |n| EventKind::Crashed { n });
     }
 
-    /// Asks each pod in its turn whether it is alive.
+    /// Runs the liveness probes that are due, staggered by pod id.
     fn probe(&mut self) {
         if !self.settings.asks_database || self.settings.trouble != Trouble::Database {
             return;
@@ -175,7 +175,7 @@ impl<'a> Platform<'a> {
         self.end_containers(dead, |n| EventKind::Killed { n });
     }
 
-    /// These containers have ended, and start again after their pauses.
+    /// Records that these containers exited, and schedules their restarts.
     fn end_containers(&mut self, ended: Vec<usize>, kind_of: fn(u8) -> EventKind) {
         self.note_some(ended.len(), kind_of);
         let (second, start_s) = (self.second, u32::from(self.settings.start_s));
@@ -183,7 +183,7 @@ impl<'a> Platform<'a> {
         for at in ended {
             let pod = &mut self.pods[at];
             pod.n_failures = 0;
-            // Whoever has run for long enough is trusted again.
+            // The backoff resets once a container has run for long enough.
             let pause_s = pod.pause.filter(|(_, set_s)| second - set_s <= 2 * PAUSE_MAX_S).map(|(pause_s, _)| pause_s);
             match pause_s {
                 Some(pause_s) => pod.state = State::Paused(second + pause_s),
@@ -203,7 +203,7 @@ impl<'a> Platform<'a> {
         }
     }
 
-    /// The silent node is noticed, and later its pods are deleted.
+    /// Runs the node controller: marks the failed node not ready, and later evicts its pods.
     fn watch_node(&mut self) {
         if !self.is_on(Trouble::Silent) {
             return;
@@ -222,7 +222,7 @@ impl<'a> Platform<'a> {
         }
     }
 
-    /// Whether a pod gets requests, as far as Kubernetes knows.
+    /// Returns whether Kubernetes considers the pod ready, and so sends it requests.
     fn is_asked(&self, pod: &Pod) -> bool {
         let is_ready = match pod.state {
             State::Working(_) => true,
@@ -232,13 +232,13 @@ impl<'a> Platform<'a> {
         is_ready && !(self.is_noticed && self.is_unreachable(pod))
     }
 
-    /// What a pod can do in a second, in units of the old version's work.
+    /// Returns a pod's capacity per second, in units of the old version's work.
     fn capacity(&self, pod: &Pod) -> u32 {
         let is_slow = pod.is_new && self.settings.version == Version::Slow;
         u32::from(self.settings.limit) * PROCESSOR / if is_slow { 2 } else { 1 }
     }
 
-    /// Requests come, and are answered or fail.
+    /// Distributes this second's requests over the ready pods and records a snapshot.
     fn serve(&mut self) {
         let asked = self.settings.asked(self.second);
         let n_asked = self.pods.iter().filter(|pod| self.is_asked(pod)).count() as u32;
@@ -253,7 +253,7 @@ impl<'a> Platform<'a> {
             let (is_asked, capacity) = (self.is_asked(pod), self.capacity(pod));
             let mut share = 0;
             if is_asked {
-                // The first ones get what is left over.
+                // The first pods take the remainder.
                 share = asked / n_asked + u32::from(nth < asked % n_asked);
                 nth += 1;
             }
@@ -267,7 +267,7 @@ impl<'a> Platform<'a> {
         self.moments.push(Moment { asked, failed: asked - answered, n_wanted: self.n_wanted as u8, pods });
     }
 
-    /// The autoscaler looks, and may ask for more pods.
+    /// Runs the horizontal pod autoscaler if it is due.
     fn scale(&mut self) {
         let Some(target) = self.settings.target_percent.map(u32::from) else { return };
         if !self.second.is_multiple_of(SCALE_S) {
@@ -277,10 +277,10 @@ impl<'a> Platform<'a> {
         let Some(moment) = self.moments.last() else { return };
         let counts = |pod: &Pod| matches!(pod.state, State::Working(since) if since + SCALE_S <= self.second);
         let seen = self.pods.iter().zip(&moment.pods).filter(|(pod, now)| counts(pod) && now.stage == Stage::Working);
-        // In per cent of a processor.
+        // In percent of a CPU.
         let used: Vec<u32> = seen.map(|(_, now)| u32::from(now.load_percent).min(100) * limit / 100).collect();
         let sum: u32 = used.iter().sum();
-        // A tenth more than the target is tolerated.
+        // The autoscaler tolerates 10 % above the target.
         if sum * 10 <= self.pods.len() as u32 * target * 11 {
             return;
         }
@@ -294,7 +294,7 @@ impl<'a> Platform<'a> {
         }
     }
 
-    /// The Deployment makes pods that are missing, and goes on with the update.
+    /// Runs the Deployment controller: continues a rolling update, or creates missing pods.
     fn deploy(&mut self) {
         if self.moved_on_s.is_some() {
             return self.update();
@@ -304,7 +304,7 @@ impl<'a> Platform<'a> {
         self.make_some(n_missing, is_new);
     }
 
-    /// Replaces as many old pods as may be missing, and makes as many new ones as there is room for.
+    /// Advances the rolling update as far as `maxSurge` and `maxUnavailable` allow.
     fn update(&mut self) {
         let [surge, unavailable] = update_room(self.settings, self.n_wanted);
         let n_new = self.pods.iter().filter(|pod| pod.is_new).count() as u32;
@@ -325,7 +325,7 @@ impl<'a> Platform<'a> {
         }
     }
 
-    /// Deletes up to so many pods with the old version; how many there were.
+    /// Deletes up to `n_max` pods of the old version and returns how many it deleted.
     fn delete_old(&mut self, n_max: u32) -> u32 {
         let mut n = 0;
         self.pods.retain(|pod| {
@@ -344,7 +344,7 @@ impl<'a> Platform<'a> {
         self.note_some(n_made, |n| EventKind::Made { n });
     }
 
-    /// Makes a pod on the node that has the fewest; whether there is a node for it.
+    /// Creates a pod on the ready node with the fewest pods. Returns whether there was such a node.
     fn make(&mut self, is_new: bool, state: State) -> bool {
         let is_free = |node: &u8| !(self.is_noticed && *node == self.last_node());
         let n_on = |node: &u8| self.pods.iter().filter(|pod| pod.node == *node).count();

@@ -1,4 +1,4 @@
-//! Runs held against published defaults and computed figures, and what holds for all of them.
+//! Tests of the Kubernetes model against published defaults, its closed forms and its invariants.
 
 use expect_test::{Expect, expect};
 use proptest::prelude::*;
@@ -6,9 +6,9 @@ use proptest::prelude::*;
 use super::closed_form::{answered_s, enough_s, replaced_s, unnoticed_s, update_room};
 use super::*;
 
-/// Nine pods on three nodes, of which one falls silent.
+/// Nine pods on three nodes, one of which fails.
 const SILENT: Settings = Settings { n_pods: 9, ..Settings::DEFAULT };
-/// The work of two processors becomes that of twenty.
+/// The load grows from two CPUs to twenty.
 const GROWTH: Settings =
     Settings { trouble: Trouble::Load, n_pods: 3, busy_permille: 667, target_percent: Some(80), ..Settings::DEFAULT };
 const UPDATE: Settings = Settings { trouble: Trouble::Update, busy_permille: 850, ..Settings::DEFAULT };
@@ -19,7 +19,7 @@ fn check(settings: &Settings, expect: Expect) {
     expect.assert_eq(&events.join("\n"));
 }
 
-/// When something happened first, in seconds after the trouble.
+/// Returns the time of the first matching event, in seconds after the incident.
 fn first(outcome: &PlatformOutcome, is_it: fn(&EventKind) -> bool) -> Option<u32> {
     outcome.events.iter().find(|event| is_it(&event.what)).map(|event| event.at_s - TROUBLE_S)
 }
@@ -139,7 +139,7 @@ fn a_probe_that_asks_the_database_restarts_every_pod_though_all_of_them_work() {
     let killed = first(&outcome, |kind| matches!(kind, EventKind::Killed { .. }));
     assert!(killed.is_some_and(|after| (20..30).contains(&after)), "three failures, 10 s apart");
     assert_eq!(outcome.n_working_min(), 0);
-    // The harm outlasts its cause.
+    // The outage outlasts its cause.
     assert!(outcome.answered_after_s() > Some(slow.slow_s.into()));
 }
 
@@ -218,7 +218,7 @@ proptest! {
 
     #[test]
     fn nothing_fails_before_the_trouble_and_never_more_than_is_asked(settings in any_settings()) {
-        // A pod that gets requests too early fails them, also one that the autoscaler made before.
+        // Without a readiness probe, pods that the autoscaler adds before the incident would fail requests.
         let outcome = run(&Settings { has_readiness: true, ..settings });
         prop_assert_eq!(outcome.moments.len(), usize::from(settings.end_s));
         for (second, moment) in outcome.moments.iter().enumerate() {
@@ -245,7 +245,7 @@ proptest! {
     fn the_closed_form_says_when_the_autoscaler_has_made_enough(settings in any_settings()) {
         let settings = Settings { trouble: Trouble::Load, end_s: 3_600, has_readiness: true, ..settings };
         let target = settings.target_percent.unwrap_or(80);
-        // Before the trouble there is nothing to add.
+        // Start below the target, so that nothing scales before the incident.
         let busy_permille = settings.busy_permille.min(u16::from(target) * 10);
         let settings = Settings { target_percent: Some(target), busy_permille, ..settings };
         let (closed, run) = (enough_s(&settings), run(&settings).answered_after_s());

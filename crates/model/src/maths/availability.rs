@@ -1,12 +1,16 @@
-//! The availability of a diagram, exactly, and which component to improve first.
+//! Exact availability and component importance for a reliability block diagram.
 //!
-//! The structure becomes a decision diagram ([`super::bdd`]) over the instances, so a component that stands twice
-//! counts as the one that it is. Without a common cause the instances are independent; that is an assumption, and
-//! [`CommonCause`] shows what becomes of the result if it fails.
+//! The diagram is expanded into instances and compiled to a reduced ordered binary decision diagram ([`super::bdd`]),
+//! with variables in order of first occurrence. A component that appears twice is one variable, so a single pass gives
+//! the exact probabilities of up and down. If the BDD exceeds its node limit, evaluation fails instead of
+//! approximating. Tests compare the results with enumeration in exact rationals and with another BDD library.
 //!
-//! Two answers to "which component first": Birnbaum's importance (Birnbaum 1969), the chance that the system's state
-//! hangs on this one instance, which says where a small improvement gains most per unit; and the improvement potential,
-//! what is gained if the component never failed at all.
+//! Instances are assumed to be independent. [`CommonCause`] relaxes this with the β-factor model (Fleming 1975): a
+//! share β of each redundant component's unavailability becomes one more variable for its group.
+//!
+//! Two measures say which component to improve first. Birnbaum importance (Birnbaum 1969) is the probability that an
+//! instance is critical to the system, so it shows where a small improvement gains most. Improvement potential is the
+//! availability gained if the component never failed.
 
 use std::fmt;
 
@@ -18,78 +22,79 @@ use crate::block_diagram::{Diagram, Name, REPLICAS_MAX, Structure};
 use crate::decimal::Decimal;
 use crate::tick::Tick;
 
-/// The share β of a redundant component's unavailability that strikes its redundant siblings at the same time.
+/// Common-cause failures: the share β of a redundant component's unavailability that affects its whole group at once.
 ///
-/// The β-factor model (Fleming 1975; used in IEC 61508-6), typically 1 to 10 %. Struck together are the replicas of one
-/// component, and the components that are direct members of one parallel or k-of-n group; a component that stands in
-/// several such groups is struck with the first only.
+/// This is the β-factor model (Fleming 1975; used in IEC 61508-6), with β typically 1 to 10 %. A group is the replicas
+/// of one component, or the components that are direct members of one parallel or k-of-n group. A component in several
+/// such groups belongs only to the first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CommonCause {
     beta_percent: Decimal,
 }
 
-/// β is more than 100 %; holds it.
+/// Error for a β above 100 %; contains the value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BetaError(pub Decimal);
 
-/// A diagram's availability and where it comes from.
+/// A diagram's availability, with a breakdown by component.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Evaluation {
-    /// The system's.
+    /// Availability of the whole system.
     pub system: Chance,
-    /// Each named component, in the order of first mention.
+    /// Results for each component, in order of first occurrence.
     pub components: Vec<ComponentResult>,
-    /// The common-cause groups by their instances' ids, whether β is above 0 or not.
+    /// Instance ids of each common-cause group, even if β is 0.
     pub groups: Vec<Vec<String>>,
-    /// How many nodes the decision diagram has.
+    /// Number of nodes in the BDD.
     pub n_bdd_nodes: usize,
-    /// Each process with its importance, for the frequency of outages.
+    /// Each failure process with its importance, for computing the outage frequency.
     processes: Vec<(Process, f64)>,
 }
 
-/// One named component, all its replicas together.
+/// Results for one component, including all its replicas.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ComponentResult {
-    /// Which.
+    /// The component's name.
     pub name: Name,
-    /// One instance by itself.
+    /// Availability of a single instance.
     pub own: Chance,
-    /// How many replicas there are.
+    /// Number of replicas.
     pub n_instances: usize,
-    /// Birnbaum importance of one instance, 0 to 1: the chance that the system is up if and only if this instance is.
+    /// Birnbaum importance of one instance, from 0 to 1: the probability that the system is up if and only if this
+    /// instance is.
     pub importance: f64,
-    /// Improvement potential: the availability gained if it (every replica of it) never failed.
+    /// Improvement potential: the availability gained if none of the component's replicas ever failed.
     pub gain: f64,
-    /// Rank by importance, from 1; equals share a rank.
+    /// Rank by importance, from 1; ties share a rank.
     pub importance_rank: usize,
-    /// Rank by gain, from 1; equals share a rank.
+    /// Rank by gain, from 1; ties share a rank.
     pub gain_rank: usize,
 }
 
-/// Why there is no exact result.
+/// Error from [`evaluate`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EvaluateError {
-    /// Too many cases to tell apart, because many components stand at several places or share common causes.
+    /// The BDD exceeded its node limit because too many components are shared or have common causes.
     TooMuchShared,
 }
 
-/// How many replicas reach a target, and what each number gives.
+/// Result of [`replicas_for_target`].
 #[derive(Clone, Debug, PartialEq)]
 pub struct ReplicasAnswer {
-    /// The answer.
+    /// The number of replicas needed.
     pub needed: ReplicasNeeded,
     /// The availability of k of n for n = k, …, k + 6 (at most [`REPLICAS_MAX`]).
     pub table: Vec<(u8, Chance)>,
 }
 
-/// The answer of [`replicas_for_target`].
+/// The number of replicas needed to reach a target availability.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum ReplicasNeeded {
-    /// So many suffice and fewer do not.
+    /// The smallest number that suffices.
     Enough(u8),
-    /// No number does: with all others up, the common cause alone leaves this.
+    /// No number suffices, because common-cause failures alone miss the target.
     Never {
-        /// The availability that no number of replicas passes, 1 − βq.
+        /// Upper bound on the availability, 1 − βq.
         ceiling: Chance,
     },
     /// More than [`REPLICAS_MAX`].
@@ -99,7 +104,7 @@ pub enum ReplicasNeeded {
 /// Evaluates a diagram exactly.
 ///
 /// # Errors
-/// If the decision diagram outgrows its limit.
+/// Fails if the BDD exceeds its node limit.
 pub fn evaluate(diagram: &Diagram, common_cause: CommonCause) -> Result<Evaluation, EvaluateError> {
     let structure = diagram.structure();
     let processes = Processes::new(diagram, &structure, common_cause);
@@ -121,16 +126,16 @@ pub fn evaluate(diagram: &Diagram, common_cause: CommonCause) -> Result<Evaluati
 }
 
 impl Evaluation {
-    /// How often the system goes down in a mean year: Σ importance · failures a year, over all that can fail (Vesely
-    /// 1970).
+    /// Returns the expected system outages per year: Σ importance · failures per year, over all failure processes
+    /// (Vesely 1970).
     ///
-    /// `default_mttr` is the time to repair where a component gives none.
+    /// `default_mttr` applies to components that specify no time to repair.
     pub fn outages_per_year(&self, default_mttr: Tick) -> f64 {
         let each = |(process, importance): &(Process, f64)| importance * process.failures_per_year(default_mttr);
         self.processes.iter().map(each).sum()
     }
 
-    /// How many common-cause groups the β-factor was applied to: none if β is 0.
+    /// Returns the number of common-cause groups that the β-factor was applied to; 0 if β is 0.
     pub fn n_groups_struck(&self) -> usize {
         self.processes.iter().filter(|(process, _)| process.is_shared).count()
     }
@@ -138,26 +143,25 @@ impl Evaluation {
 
 /// Finds how many replicas, of which `k` must be up, reach a target availability.
 ///
-/// A single replica has no sibling to share a cause with; from two on the β-factor applies. `k` is taken as at least 1
-/// and at most [`REPLICAS_MAX`].
+/// The β-factor applies only to two or more replicas. `k` is clamped to between 1 and [`REPLICAS_MAX`].
 pub fn replicas_for_target(own: Chance, k: u8, common_cause: CommonCause, target: Chance) -> ReplicasAnswer {
     let k = k.clamp(1, REPLICAS_MAX);
     let available = |n: u8| replicated(own, k, n, common_cause);
-    // Three at 99 % give 99.9999 %, and rounding must not ask for a fourth.
+    // Three replicas at 99 % give 99.9999 %; rounding error must not demand a fourth.
     let reaches = |chance: Chance| chance.down <= target.down * (1.0 + 1e-12);
     let table = (k..=REPLICAS_MAX).take(7).map(|n| (n, available(n))).collect();
     let shared = common_cause.shared_part(own);
     let needed = match (k..=REPLICAS_MAX).find(|&n| reaches(available(n))) {
         Some(n) => ReplicasNeeded::Enough(n),
         None if own.up <= 0.0 => ReplicasNeeded::Never { ceiling: Chance::DOWN },
-        // Exactly the ceiling is approached and never reached.
+        // The ceiling itself is approached but never reached.
         None if shared.down >= target.down => ReplicasNeeded::Never { ceiling: shared },
         None => ReplicasNeeded::TooMany,
     };
     ReplicasAnswer { needed, table }
 }
 
-/// The availability of `k` of `n` replicas.
+/// Returns the availability of `k` of `n` replicas.
 fn replicated(own: Chance, k: u8, n: u8, common_cause: CommonCause) -> Chance {
     if n == 1 || common_cause == CommonCause::NONE {
         return Chance::at_least(k.into(), &vec![own; n.into()]);
@@ -170,10 +174,10 @@ impl CommonCause {
     /// No common cause: components fail independently.
     pub const NONE: CommonCause = CommonCause { beta_percent: Decimal::ZERO };
 
-    /// β in percent.
+    /// Creates a common cause from β in percent.
     ///
     /// # Errors
-    /// If it is more than 100.
+    /// Fails if β exceeds 100.
     pub fn new(beta_percent: Decimal) -> Result<CommonCause, BetaError> {
         match beta_percent.complement(100) {
             Some(_) => Ok(CommonCause { beta_percent }),
@@ -181,30 +185,30 @@ impl CommonCause {
         }
     }
 
-    /// β in percent, from 0 to 100.
+    /// Returns β in percent, from 0 to 100.
     pub fn beta_percent(self) -> Decimal {
         self.beta_percent
     }
 
-    /// β as `up`, 1 − β as `down`.
+    /// Returns β as `up` and 1 − β as `down`.
     fn share(self) -> Chance {
         Chance::from_parts(self.beta_percent.digits().into(), self.beta_percent.complement(100).unwrap_or(0))
     }
 
-    /// What a member of a group keeps as its own: U = (1 − β)q, A = p + βq.
+    /// Returns the independent part of a group member's availability: U = (1 − β)q, A = p + βq.
     pub(super) fn own_part(self, own: Chance) -> Chance {
         let beta = self.share();
         Chance { up: (own.up + beta.up * own.down).min(1.0), down: beta.down * own.down }
     }
 
-    /// What strikes a group whose members have this chance (or mean): U = βq, A = (1 − β) + βp.
+    /// Returns the common-cause part for a group with this mean availability: U = βq, A = (1 − β) + βp.
     pub(super) fn shared_part(self, mean: Chance) -> Chance {
         let beta = self.share();
         Chance { up: (beta.down + beta.up * mean.up).min(1.0), down: beta.up * mean.down }
     }
 }
 
-/// The decision diagram of a structure, with one component's instances taken as always up if `perfect`.
+/// Compiles a structure to a BDD, treating the instances of the `perfect` component as always up.
 fn compile(
     bdd: &mut Bdd,
     structure: &Structure,
@@ -230,7 +234,7 @@ fn compile(
     Ok(stack.pop().unwrap_or(UP))
 }
 
-/// An instance is up if its own process is and no common cause is at work.
+/// Builds the BDD for one instance: it is up if its own process and its common-cause process both are.
 fn instance_up(bdd: &mut Bdd, processes: &Processes, i: usize) -> Result<Ref, TooLarge> {
     let own = bdd.variable(processes.own[i] as u32)?;
     match processes.shared[i] {
@@ -242,7 +246,7 @@ fn instance_up(bdd: &mut Bdd, processes: &Processes, i: usize) -> Result<Ref, To
     }
 }
 
-/// What the results of single components are computed from.
+/// Shared state for computing per-component results.
 struct Exact<'a> {
     diagram: &'a Diagram,
     structure: &'a Structure,
@@ -256,11 +260,11 @@ impl Exact<'_> {
     fn component(&self, name: Name, importances: &[f64]) -> Result<ComponentResult, EvaluateError> {
         let all = 0..self.structure.instances.len();
         let instances: Vec<usize> = all.filter(|&i| self.structure.instances[i].name == name).collect();
-        // Replicas are alike, so the first speaks for all.
+        // Replicas are symmetric, so the first represents them all.
         let first = self.processes.own[instances[0]];
         let own = self.diagram.spec(&name).map_or(Chance::UP, Chance::of);
         let gain = match instances.as_slice() {
-            // One instance that fails on its own alone: U − U(perfect) = q·importance.
+            // For a single instance without a common cause, U − U(perfect) = q·importance.
             [i] if self.processes.shared[*i].is_none() => own.down * importances[first],
             _ => self.gain(&name, &instances)?,
         };
@@ -275,7 +279,7 @@ impl Exact<'_> {
         })
     }
 
-    /// What is gained if all these instances of a component were perfect.
+    /// Returns the availability gained if all these instances of a component never failed.
     fn gain(&self, name: &Name, instances: &[usize]) -> Result<f64, EvaluateError> {
         let causes: Vec<usize> = instances.iter().filter_map(|&i| self.processes.shared[i]).collect();
         let strikes_others = |&cause: &usize| {
@@ -283,7 +287,7 @@ impl Exact<'_> {
             all.any(|(i, shared)| *shared == Some(cause) && !instances.contains(&i))
         };
         if causes.iter().any(strikes_others) {
-            // The cause goes on striking the siblings, so it cannot be taken as perfect along with the component.
+            // The common cause still affects the siblings, so it cannot be made perfect along with the component.
             let mut bdd = self.bdd.clone();
             let better = compile(&mut bdd, self.structure, self.processes, Some(name))?;
             return Ok(bdd.gain(better, self.root, &self.chances, &[])?);
@@ -294,7 +298,7 @@ impl Exact<'_> {
     }
 }
 
-/// Fills in the ranks: 1 and one more for each component that is better by more than rounding.
+/// Assigns ranks: 1 plus the number of components that are better by more than rounding error.
 fn rank(components: &mut [ComponentResult]) {
     let rank_by = |components: &[ComponentResult], value: fn(&ComponentResult) -> f64| -> Vec<usize> {
         let better = |than: f64| components.iter().filter(|one| value(one) > than * (1.0 + 1e-9)).count();

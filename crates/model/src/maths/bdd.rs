@@ -1,44 +1,43 @@
-//! Reduced ordered binary decision diagrams (Bryant 1986): the exact method for a structure in which components repeat.
+//! Reduced ordered binary decision diagrams (BDDs; Bryant 1986), for exact availability when components repeat.
 //!
-//! A component that stands twice makes the branches of a block diagram dependent, so their probabilities cannot just be
-//! multiplied. A BDD asks for one variable at a time, in a fixed order, and shares equal sub-questions; once it is
-//! built, Shannon's expansion P(f) = p·P(f | x up) + q·P(f | x down) is exact whatever was repeated.
+//! A component that appears twice makes the branches of a block diagram dependent, so their probabilities cannot simply
+//! be multiplied. A BDD tests one variable at a time in a fixed order and shares equal subfunctions. The Shannon
+//! expansion P(f) = p·P(f | x up) + q·P(f | x down) is then exact regardless of repetition.
 //!
-//! Both P(up) and P(down) are carried along as sums of positive terms, so an unavailability of 10⁻³⁰ keeps all its
-//! digits.
+//! P(up) and P(down) are both computed as sums of positive terms, so an unavailability of 10⁻³⁰ keeps full precision.
 //!
-//! The order of the variables is the caller's; a bad one can make the diagram large, hence [`NODES_MAX`]. Left out:
-//! reordering, complement edges and garbage collection, which the sizes here do not need.
+//! The caller chooses the variable order. A bad one can make the BDD large, hence [`NODES_MAX`]. Reordering, complement
+//! edges and garbage collection are not implemented, since diagrams of this size do not need them.
 
 use std::fmt;
 
 use super::memo::Memo;
 use super::probability::Chance;
 
-/// The greatest number of nodes built for one diagram, and (times four) of remembered steps.
+/// Maximum number of nodes in one BDD. Memo tables may hold four times as many entries.
 pub const NODES_MAX: usize = 50_000;
 
-/// A function: the index of a node.
+/// A Boolean function, identified by the index of its root node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Ref(u32);
 
-/// The function that is always down.
+/// The constant false function.
 pub const DOWN: Ref = Ref(0);
-/// The function that is always up.
+/// The constant true function.
 pub const UP: Ref = Ref(1);
 
-/// The diagram would need more than [`NODES_MAX`] nodes.
+/// Error for a BDD that would need more than [`NODES_MAX`] nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TooLarge;
 
-/// A store of functions over variables 0, 1, …, asked in this order.
+/// A node store for Boolean functions over the variables 0, 1, …, tested in that order.
 #[derive(Clone, Debug)]
 pub struct Bdd {
-    /// The first two stand for down and up; a node's branches always stand before it.
+    /// The first two nodes are the terminals. A node's children always precede it.
     nodes: Vec<Node>,
-    /// The index of each node.
+    /// The unique table, which maps each node to its index.
     unique: Memo,
-    /// The results of [`Bdd::ite`].
+    /// Memoised results of [`Bdd::ite`].
     memo: Memo,
 }
 
@@ -49,25 +48,25 @@ struct Node {
     if_up: Ref,
 }
 
-/// Behind every variable, so that the constants are asked last.
+/// Variable index of the terminals, which sorts after every real variable.
 const NO_VARIABLE: u32 = u32::MAX;
 
 impl Bdd {
-    /// A store that knows the two constants.
+    /// Creates a store that contains only the two terminals.
     pub fn new() -> Bdd {
         let constant = |at| Node { variable: NO_VARIABLE, if_down: at, if_up: at };
         Bdd { nodes: vec![constant(DOWN), constant(UP)], unique: Memo::new(), memo: Memo::new() }
     }
 
-    /// The function that is up where the variable is.
+    /// Returns the function that is up exactly when `variable` is.
     pub fn variable(&mut self, variable: u32) -> Result<Ref, TooLarge> {
         self.node(variable, DOWN, UP)
     }
 
-    /// If `f` is up then `g`, else `h`.
+    /// Builds the if-then-else function: `g` where `f` is up, otherwise `h`.
     ///
     /// # Errors
-    /// If the store would grow beyond [`NODES_MAX`].
+    /// Fails if the store would grow beyond [`NODES_MAX`].
     pub fn ite(&mut self, f: Ref, g: Ref, h: Ref) -> Result<Ref, TooLarge> {
         match (f, g, h) {
             (UP, ..) => return Ok(g),
@@ -93,13 +92,13 @@ impl Bdd {
         Ok(result)
     }
 
-    /// Up where at least `k` of the members are.
+    /// Builds the function that is up when at least `k` of the members are.
     ///
     /// # Errors
-    /// If the store would grow beyond [`NODES_MAX`].
+    /// Fails if the store would grow beyond [`NODES_MAX`].
     pub fn at_least(&mut self, k: usize, members: &[Ref]) -> Result<Ref, TooLarge> {
-        // row[j]: at least j of the members from the i-th on. Of the i before it at most i were up, so j ≥ k − i
-        // suffices.
+        // row[j] means "at least j of the members from the i-th on are up". At most i earlier members are up, so only j
+        // ≥ k − i is needed.
         let mut row = vec![DOWN; k + 1];
         row[0] = UP;
         for (i, &member) in members.iter().enumerate().rev() {
@@ -110,7 +109,7 @@ impl Bdd {
         Ok(row[k])
     }
 
-    /// How many nodes the function needs, without the constants.
+    /// Returns the number of non-terminal nodes reachable from `root`.
     pub fn size(&self, root: Ref) -> usize {
         let mut is_needed = vec![false; root.0 as usize + 1];
         is_needed[root.0 as usize] = true;
@@ -123,22 +122,22 @@ impl Bdd {
         is_needed.iter().skip(2).filter(|needed| **needed).count()
     }
 
-    /// The chance that the function is up, with each variable's own chance.
+    /// Returns the probability that the function is up, given the probability of each variable.
     ///
     /// # Panics
-    /// If a variable of the function has no chance.
+    /// Panics if `variables` has no entry for a variable of the function.
     pub fn chance(&self, root: Ref, variables: &[Chance]) -> Chance {
         self.chances(root, variables)[root.0 as usize]
     }
 
-    /// For each variable the chance that it decides: that the function is up if the variable is, and down if not.
+    /// Returns each variable's Birnbaum importance: the probability that the function is up if and only if the variable
+    /// is.
     ///
-    /// This is Birnbaum's importance ∂A/∂Aᵢ = Σ over the nodes of the variable of P(reached) · P(up if up, and down if
-    /// down). The last is not a difference of two chances but a sum over the cases, so that small importances keep
-    /// their digits.
+    /// ∂A/∂Aᵢ is the sum over the variable's nodes of P(reached) · P(high branch up and low branch down). The second
+    /// factor is computed as a sum over cases, not as a difference, so that small importances keep their precision.
     ///
     /// # Errors
-    /// If there are too many cases.
+    /// Fails if the memo table exceeds its limit.
     pub fn importances(&self, root: Ref, variables: &[Chance]) -> Result<Vec<f64>, TooLarge> {
         let mut gains = Gains::new(self, root, root, variables, &[]);
         let mut reached = vec![0.0; root.0 as usize + 1];
@@ -157,17 +156,19 @@ impl Bdd {
         Ok(importances)
     }
 
-    /// The chance that `better` is up with the `perfect` variables always up, while `worse` is down as it is.
+    /// Returns the probability that `better` is up when the `perfect` variables are forced up, while `worse` is down
+    /// without that change.
     ///
-    /// `better` must be up wherever `worse` is. A sum over the cases, not a difference of two chances.
+    /// `better` must be up wherever `worse` is. The result is a sum over cases, not a difference, to keep its
+    /// precision.
     ///
     /// # Errors
-    /// If there are too many cases.
+    /// Fails if the memo table exceeds its limit.
     pub fn gain(&self, better: Ref, worse: Ref, variables: &[Chance], perfect: &[usize]) -> Result<f64, TooLarge> {
         Gains::new(self, better, worse, variables, perfect).gain(better, worse)
     }
 
-    /// The chances of all nodes up to the root.
+    /// Returns the probabilities of all nodes up to `root`.
     fn chances(&self, root: Ref, variables: &[Chance]) -> Vec<Chance> {
         let n = (root.0 as usize + 1).max(2);
         let mut chances = vec![Chance::DOWN, Chance::UP];
@@ -186,7 +187,7 @@ impl Bdd {
         self.nodes[at.0 as usize]
     }
 
-    /// What is left of a function once the variable is down, and once it is up.
+    /// Returns the function's cofactors with the variable down and up.
     fn branches(&self, at: Ref, variable: u32) -> (Ref, Ref) {
         match self.at(at) {
             node if node.variable == variable => (node.if_down, node.if_up),
@@ -194,7 +195,7 @@ impl Bdd {
         }
     }
 
-    /// The one node of these branches.
+    /// Returns the unique node with these children, creating it if necessary.
     fn node(&mut self, variable: u32, if_down: Ref, if_up: Ref) -> Result<Ref, TooLarge> {
         if if_down == if_up {
             return Ok(if_up);
@@ -213,16 +214,16 @@ impl Bdd {
     }
 }
 
-/// Chances that one function is up and a lesser one down, remembered by pairs.
+/// Memoised computation of the probability that one function is up while a weaker one is down.
 struct Gains<'a> {
     bdd: &'a Bdd,
     variables: &'a [Chance],
     is_perfect: Vec<bool>,
-    /// From this variable on none is perfect.
+    /// No variable from this index on is perfect.
     imperfect_from: u32,
     better: Vec<Chance>,
     worse: Vec<Chance>,
-    /// Where in `known` the gain of a pair stands.
+    /// Maps a pair of nodes to its index in `results`.
     memo: Memo,
     known: Vec<f64>,
 }

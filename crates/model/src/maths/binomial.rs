@@ -1,24 +1,22 @@
-//! How many of some independent trials hit: drawn from the exact binomial distribution with one random word, however
-//! many trials there are.
+//! Exact sampling from the binomial distribution with one random word, however many trials there are (inverse CDF).
 //!
-//! The table is built from the most likely count outwards by the ratio of neighbours,
-//! P(k + 1)/P(k) = (n − k)/(k + 1) · p/(1 − p), so nothing underflows. It uses the four operations only, which are
-//! equal on every machine.
+//! The table is built outwards from the mode using the ratio P(k + 1)/P(k) = (n − k)/(k + 1) · p/(1 − p), so nothing
+//! underflows. It uses only the four basic operations, which give the same results on every platform.
 
-/// Counts less likely than this, relative to the most likely one, are left out.
+/// Counts whose probability relative to the mode is below this are omitted.
 const LEAST: f64 = 1e-18;
 
-/// The distribution of the hits among a number of trials.
+/// A binomial distribution, tabulated for sampling.
 #[derive(Clone, Debug)]
 pub struct Binomial {
-    /// The least count in the table.
+    /// The smallest count in the table.
     first: u32,
-    /// For each count but the last: which random words give at most that count.
+    /// The CDF scaled to 2⁶⁴, for every count but the last.
     up_to: Vec<u64>,
 }
 
 impl Binomial {
-    /// Of `n` trials, each with the chance of so many in a million.
+    /// Creates the distribution of `n` trials with a success probability of `ppm` parts per million.
     pub fn new(n: u32, ppm: u32) -> Binomial {
         if n == 0 || ppm == 0 || ppm >= 1_000_000 {
             return Binomial { first: if ppm == 0 { 0 } else { n }, up_to: Vec::new() };
@@ -46,13 +44,13 @@ impl Binomial {
         weights.pop();
         let up_to = weights.iter().map(|weight| {
             sum += weight;
-            // 2^64 words in all; a cast of what is out of range saturates.
+            // Scale to 2^64; the cast saturates.
             (sum / all * 18_446_744_073_709_551_616.0) as u64
         });
         Binomial { first, up_to: up_to.collect() }
     }
 
-    /// How many trials hit, by a random word.
+    /// Maps a uniformly random word to a number of successes.
     pub fn draw(&self, word: u64) -> u32 {
         self.first + self.up_to.partition_point(|limit| *limit <= word) as u32
     }
@@ -66,7 +64,7 @@ mod tests {
 
     #[test]
     fn chances_are_those_of_pascals_triangle() {
-        // Three trials of a half each: 1, 3, 3, 1 of 8.
+        // Three fair trials: 1, 3, 3, 1 out of 8.
         let three = Binomial::new(3, 500_000);
         let (eighth, rounding) = (u64::MAX / 8, 1 << 16);
         for (from, to, count) in [(0, 1, 0), (1, 4, 1), (4, 7, 2), (7, 8, 3)] {

@@ -1,13 +1,13 @@
-//! What a cache answers, in closed form, and how sure a count of hits is.
+//! Closed-form cache hit ratios, and confidence intervals for measured ones.
 //!
-//! Requests are independent here, and the popularity of the keys stays as it is.
+//! The formulae assume independent requests and stable key popularity.
 //!
-//! - LRU: a key stays for a time T after its last request, the same for all keys. T is such that the keys that are
-//!   there fill the room: Σ(1 − e^(−pᵢT)) = C (Che, Tung and Wang, *Hierarchical Web caching systems*, 2002).
-//! - FIFO: a key stays for T after it came in, so it is there pᵢT/(1 + pᵢT) of the time (Fricker, Robert and Roberts,
+//! - LRU (Che's approximation): every key stays for the same characteristic time T after its last request, where T
+//!   solves Σ(1 − e^(−pᵢT)) = C for capacity C (Che, Tung and Wang, *Hierarchical Web caching systems*, 2002).
+//! - FIFO: a key stays for T after its insertion, so it is cached pᵢT/(1 + pᵢT) of the time (Fricker, Robert and Roberts,
 //!   *A versatile and accurate approximation for LRU cache performance*, 2012).
-//! - LFU, once it has counted for long: the most popular keys.
-//! - A key with a time to live T that is read λ times a second: λT/(1 + λT), as each miss is followed by λT hits.
+//! - LFU: in the steady state, the most popular keys are cached.
+//! - A key with a TTL of T that is read λ times a second: λT/(1 + λT), as each miss is followed by λT hits.
 
 use super::confidence::Mean;
 use super::service_time::waited;
@@ -17,19 +17,20 @@ use crate::caching::hits::Counted;
 use crate::prng;
 use crate::tick::Tick;
 
-/// How near the room of the keys that are there must come to the room of the cache, in keys.
+/// Convergence tolerance of the expected occupancy, in keys.
 const NEAR: f64 = 1e-6;
 const STEPS_MAX: u32 = 100;
-/// An entry that expires is read so often, in so many batches.
+/// Number of reads in the TTL simulation.
 const N_READS: u32 = 100_000;
 const N_BATCHES: u32 = 20;
 
-/// The share of hits of a full cache, by Zipf's law with an exponent in hundredths; none for rules without a formula.
+/// Returns the steady-state hit ratio for Zipf-distributed keys, with the exponent in hundredths. Returns `None` for
+/// policies without a formula.
 pub fn hit_share(rule: Rule, room: u32, n_keys: u32, zipf: u16) -> Option<f64> {
     let weights = || (1..=n_keys.max(1)).map(|rank| f64::from(zipf::weight(rank, zipf)));
     let sum: f64 = weights().sum();
     let chances: Vec<f64> = weights().map(|weight| weight / sum).collect();
-    // How likely a key of chance p is there when T requests have passed, and how fast that grows with T.
+    // The probability that a key of popularity p is cached for characteristic time T, and its derivative in T.
     let stays: fn(f64, f64) -> (f64, f64) = match rule {
         Rule::Lru => |p, time| {
             let is_gone = libm::exp(-p * time);
@@ -42,7 +43,7 @@ pub fn hit_share(rule: Rule, room: u32, n_keys: u32, zipf: u16) -> Option<f64> {
     if room >= n_keys {
         return Some(1.0);
     }
-    // Newton's steps come from below and never pass the solution, because the sum bends downwards.
+    // The sum is concave, so Newton's method converges from below without overshooting.
     let mut time = f64::from(room);
     for _ in 0..STEPS_MAX {
         let (filled, growth) = chances.iter().map(|p| stays(*p, time)).fold((0.0, 0.0), |a, b| (a.0 + b.0, a.1 + b.1));
@@ -55,8 +56,8 @@ pub fn hit_share(rule: Rule, room: u32, n_keys: u32, zipf: u16) -> Option<f64> {
     Some(chances.iter().map(|p| p * stays(*p, time).0).sum())
 }
 
-/// The least room in which LRU answers so many of a hundred requests, by the same formula. All keys have room for each
-/// share of them.
+/// Returns the smallest LRU capacity that reaches a hit ratio, by Che's approximation. Caching all keys reaches any
+/// ratio.
 pub fn room_for(hits_percent: u8, n_keys: u32, zipf: u16) -> u32 {
     let wanted = f64::from(hits_percent.min(100)) / 100.0;
     let (mut low, mut high) = (0, n_keys.max(1));
@@ -68,20 +69,20 @@ pub fn room_for(hits_percent: u8, n_keys: u32, zipf: u16) -> u32 {
     high
 }
 
-/// The share of hits that was counted, with its interval over the batches.
+/// Returns the measured hit ratio, with a confidence interval from its batch means.
 pub fn counted_share(counted: &Counted) -> Mean {
     let shares = counted.hits.iter().map(|hits| f64::from(*hits) / f64::from(counted.batch));
     Mean::of(shares).unwrap_or(Mean { value: 0.0, half: 0.0, n: 0 })
 }
 
-/// λT/(1 + λT): the share of hits of a key that is read at random times, every so long on average, and stays for a time
-/// to live after each miss.
+/// Returns λT/(1 + λT): the hit ratio of a key with Poisson reads of mean interval `every`, cached for `time_to_live`
+/// after each miss.
 pub fn expiring_share(every: Tick, time_to_live: Tick) -> f64 {
     let reads = time_to_live.0 as f64 / every.0.max(1) as f64;
     reads / (1.0 + reads)
 }
 
-/// The same, counted over a hundred thousand reads.
+/// Estimates [`ttl_hit_ratio`] by simulating a hundred thousand reads.
 pub fn expiring_counted(every: Tick, time_to_live: Tick, seed: u64) -> Mean {
     let mut stream = prng::stream(seed, "cache", "expiring");
     let (mut now, mut fresh_until) = (0.0, 0.0);
@@ -107,7 +108,7 @@ mod tests {
 
     #[test]
     fn formulae_give_the_computed_figures() {
-        // 10,000 keys, Zipf 1.0, room for 1,000; computed independently.
+        // 10,000 keys, Zipf 1.0, capacity 1,000; computed independently.
         let table = [(Rule::Lru, 0.6756), (Rule::Fifo, 0.6309), (Rule::Lfu, 0.7648)];
         for (rule, expect) in table {
             let share = hit_share(rule, 1_000, 10_000, 100).expect("it has a formula");

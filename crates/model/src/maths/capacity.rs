@@ -1,93 +1,94 @@
-//! What a service stands, from the numbers that its monitoring shows: whether the servers keep up, how long people
-//! wait, what an outage leads to, and what an empty cache asks of the database.
+//! Capacity planning from a service's monitoring figures: utilisation, response times, recovery from an outage, and the
+//! database load behind its cache.
 //!
-//! How busy the servers are is exact: load × work. Response times assume random arrivals, random work and a common
-//! queue (M/M/n, [`queueing`](super::queueing)). What follows an outage is a run of [`requests`](crate::requests), so
-//! it comes with a run's luck and not with a formula.
+//! Utilisation is exact: load × service time. Response times assume Poisson arrivals, exponential service times and a
+//! shared queue (M/M/n, [`queueing`](super::queueing)). Recovery from an outage has no formula; it comes from one
+//! seeded run of [`retry_storm`](crate::retry_storm), and so is subject to sampling noise.
 
 use super::queueing::{Closed, response};
 use super::storm::telling_end;
 use crate::retry_storm::{Recovery, Settings};
 use crate::tick::Tick;
 
-/// How busy servers may be in the long run, in per cent: beyond, queues grow quickly.
+/// Target utilisation in percent. Above it, queues grow quickly.
 const BUSY_WELL: u64 = 75;
-/// From so many per cent on it is time for more servers.
+/// Utilisation in percent at which more servers are needed.
 const BUSY_MAX: u64 = 85;
-/// The most servers of a run. More of them are run as so many quicker ones.
+/// Maximum number of servers in a run. Larger fleets are simulated as this many faster servers.
 pub const SERVERS_MAX: u32 = 100;
-/// How long the outage of a run is, when it begins, and how long the run can be.
+/// Duration of the simulated outage, its start time, and the maximum length of the run.
 const OUTAGE: [Tick; 3] = [Tick(10_000_000), Tick(10_000_000), Tick(320_000_000)];
-/// The cure: so many retries for each hundred requests, and a queue as long as half a time-out can empty.
+/// Retry budget of the mitigated run, in retries per hundred requests.
 pub const BUDGET_PERCENT: u8 = 10;
+/// Queue limits that the mitigated run chooses from.
 const QUEUES: [u32; 6] = [1, 10, 30, 100, 300, 1_000];
-/// How many errors of a million requests are allowed, and what share of a month's may go in an hour before somebody is
-/// woken: 14.4 times as fast as allowed (Google's SRE workbook).
+/// Error rate that the SLO allows, in parts per million.
 pub const ERRORS_PPM: u64 = 1_000;
+/// Burn rate that pages someone, in tenths: 14.4 over one hour (Google's SRE Workbook).
 const BURN_TENTHS: u64 = 144;
 
-/// The numbers.
+/// A service's monitoring figures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Service {
     /// Requests a second, at least 1.
     pub load: u32,
     /// At least 1.
     pub servers: u32,
-    /// How long a server works on a request on average; more than none.
+    /// Mean service time of a request; must be positive.
     pub work: Tick,
-    /// How long callers wait.
+    /// Client timeout.
     pub timeout: Tick,
-    /// How often they try, at least 1.
+    /// Attempts per request, at least 1.
     pub tries: u8,
-    /// Of a hundred requests, how many the cache answers.
+    /// Cache hit ratio, in percent.
     pub hits_percent: u8,
-    /// Queries a second that the database can do.
+    /// Database capacity, in queries per second.
     pub database: u32,
 }
 
 impl Service {
-    /// How much of all servers the requests take, in per cent; more than 100 if they cannot keep up.
+    /// Returns the utilisation in percent, which exceeds 100 if the servers are overloaded.
     pub fn busy_percent(&self) -> u64 {
         (self.work_a_second() * 100).div_ceil(u64::from(self.servers) * Tick::SECOND.0)
     }
 
-    /// Microseconds of work that arrive in a second.
+    /// Returns the microseconds of work that arrive per second.
     fn work_a_second(&self) -> u64 {
         u64::from(self.load) * self.work.0
     }
 
-    /// The fewest servers that keep up.
+    /// Returns the smallest number of servers for which the queue is stable.
     pub fn least(&self) -> u32 {
         (self.work_a_second() / Tick::SECOND.0) as u32 + 1
     }
 
-    /// Servers that are three quarters busy, with one to spare at least.
+    /// Returns the recommended number of servers: 75 % utilisation, with at least one spare.
     pub fn advised(&self) -> u32 {
         let well = (self.work_a_second() * 100).div_ceil(BUSY_WELL * Tick::SECOND.0) as u32;
         well.max(self.least() + 1)
     }
 
-    /// Whether the servers keep up.
+    /// Returns whether the servers keep up with the load.
     pub fn holds(&self) -> bool {
         self.servers >= self.least()
     }
 
-    /// The same service with as many servers as it needs, if it has too few.
+    /// Returns the service with the recommended number of servers if it is overloaded, and otherwise unchanged.
     pub fn holding(self) -> Service {
         if self.holds() { self } else { Service { servers: self.advised(), ..self } }
     }
 
-    /// What all servers can answer in a second.
+    /// Returns the maximum throughput, in requests per second.
     pub fn capacity(&self) -> u64 {
         u64::from(self.servers) * Tick::SECOND.0 / self.work.0
     }
 
-    /// The same for a run, which can answer something.
+    /// Returns the capacity to use in a simulation, which is at least 1.
     pub fn capacity_of_run(&self) -> u32 {
         u32::try_from(self.capacity().max(1)).unwrap_or(u32::MAX)
     }
 
-    /// The load from which on more servers are needed.
+    /// Returns the load at which more servers are needed.
     pub fn load_max(&self) -> u64 {
         self.capacity() * BUSY_MAX / 100
     }
@@ -97,23 +98,23 @@ impl Service {
         Some(response(servers, f64::from(self.load), self.work))
     }
 
-    /// The time within which 99 of 100 requests are answered; none if the servers do not keep up.
+    /// Returns the 99th percentile of the response time, or `None` if the servers are overloaded.
     pub fn p99(&self) -> Option<Tick> {
         self.within(990_000)
     }
 
-    /// The time within which so many of a million requests are answered; none if the servers do not keep up.
+    /// Returns a quantile of the response time, given in parts per million, or `None` if the servers are overloaded.
     pub fn within(&self, ppm: u32) -> Option<Tick> {
         self.responses()?.quantile(ppm)
     }
 
-    /// Of a thousand requests, how many find no free server; none if the servers do not keep up.
+    /// Returns the share of requests that have to queue, in thousandths, or `None` if the servers are overloaded.
     pub fn waiting_permille(&self) -> Option<u32> {
         Some(libm::round(self.responses()?.waits() * 1_000.0) as u32)
     }
 
-    /// The fewest servers with which 99 of 100 requests are answered before callers give up; none if the work alone
-    /// takes too long.
+    /// Returns the fewest servers for which the 99th percentile is within the timeout, or `None` if the service time
+    /// alone is too long.
     pub fn servers_in_time(&self) -> Option<u32> {
         let is_in_time = |servers: u32| {
             Service { servers, ..*self }
@@ -131,22 +132,23 @@ impl Service {
         Some(high)
     }
 
-    /// Of a thousand requests, how many take longer than callers wait; none if the servers do not keep up.
+    /// Returns the share of requests that time out, in thousandths, or `None` if the servers are overloaded.
     pub fn late_permille(&self) -> Option<u32> {
         Some(libm::round(self.responses()?.slower(self.timeout)? * 1_000.0) as u32)
     }
 
-    /// Queries a second that reach the database through the cache.
+    /// Returns the queries per second that miss the cache and reach the database.
     pub fn misses(&self) -> u64 {
         (u64::from(self.load) * u64::from(100 - self.hits_percent.min(100))).div_ceil(100)
     }
 
-    /// How many failed requests in an hour are worth waking somebody.
+    /// Returns the number of failed requests in an hour that should page someone.
     pub fn alarm(&self) -> u64 {
         (u64::from(self.load) * 3_600 * ERRORS_PPM * BURN_TENTHS).div_ceil(10_000_000)
     }
 
-    /// The run in which the service stops for ten seconds, as it is or with the cure.
+    /// Returns the settings for simulating a ten-second outage, optionally mitigated by a retry budget and a bounded
+    /// queue.
     pub fn outage(&self, is_cured: bool) -> Settings {
         let [lasts, from, longest] = OUTAGE;
         let settings = Settings {
@@ -164,14 +166,14 @@ impl Service {
         Settings { end: telling_end(&settings).min(longest), ..settings }
     }
 
-    /// How many requests should wait at most: what half a time-out can empty.
+    /// Returns the recommended queue limit: a length that drains within half the timeout.
     pub fn queue(&self) -> u32 {
         let emptied = self.capacity() * self.timeout.0 / Tick::SECOND.0 / 2;
         QUEUES.into_iter().rev().find(|queue| u64::from(*queue) <= emptied).unwrap_or(QUEUES[0])
     }
 }
 
-/// How long the service stays down after the outage; none if it does not come back within the run.
+/// Returns the time to recover after the outage, or `None` if the service does not recover within the run.
 pub fn down_for(recovery: Recovery) -> Option<Tick> {
     match recovery {
         Recovery::NeverDown => Some(Tick::ZERO),

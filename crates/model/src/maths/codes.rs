@@ -1,36 +1,38 @@
-//! How often a code repairs changed bits, notices them or is fooled, over all ways to change so many bits of a block.
+//! Probabilities that a code corrects, detects or misses an error, over all patterns of a given number of flipped bits.
 //!
-//! A changed check bit counts like any other. For the small codes all ways are counted: what a receiver finds depends
-//! only on a sum of 8 bits ([`counts`]). CRC-32 and Reed–Solomon are exact up to as many bits as they promise. Beyond
-//! that, random ways are tried.
+//! Check bits can flip like any other. For the small codes every pattern is counted exactly, since the decoder's result
+//! depends only on an 8-bit sum (`counts`). CRC-32 and Reed–Solomon are exact up to their guaranteed number of bits.
+//! Beyond that, random patterns are sampled, with a confidence interval.
 
 use crate::error_codes::{Block, CheckOutcome, Code, N_BITS, crc, hamming};
 use crate::maths::confidence::Share;
 use crate::prng::stream;
 use rand_xoshiro::rand_core::Rng;
 
-/// So many random ways are tried where they are not counted.
+/// Number of random error patterns sampled when exact counting is not possible.
 pub const N_SAMPLED: u32 = 10_000;
 
-/// A part of all ways.
+/// A fraction of all error patterns.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Part {
-    /// Counted, or known for all of them.
+    /// Counted exactly, or guaranteed by the code.
     Exact(f64),
     Sampled(Share),
 }
 
-/// What comes of all ways to change so many bits.
+/// Fractions of all error patterns that lead to each outcome.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Parts {
+    /// The error is corrected.
     pub repaired: Part,
+    /// The error is detected but not corrected.
     pub noticed: Part,
-    /// The receiver trusts a message that nobody sent.
+    /// Silent corruption: the receiver accepts a wrong message.
     pub fooled: Part,
 }
 
-/// What comes of a message if its last `n_lost` characters never arrive, and `n_flips` of all other bits change, at
-/// least one.
+/// Returns the outcome rates when the last `n_lost` message bytes are erased and `n_flips` (at least 1) of the other
+/// bits flip.
 pub fn parts(code: Code, message: u64, n_flips: u32, n_lost: u32) -> Parts {
     let always = |outcome| exact(|other| if other == outcome { 1.0 } else { 0.0 });
     match code {
@@ -63,7 +65,7 @@ fn exact(part: impl Fn(CheckOutcome) -> f64) -> Parts {
     }
 }
 
-/// What each changed bit adds to the sum of a received block, less what it should be.
+/// Returns, for each bit, how flipping it changes the difference between the computed and the received checksum.
 fn sum_effects(message: u64) -> impl Iterator<Item = u8> {
     let effect = |bits: u64, at: u32| match (1 << (at % 8), bits >> at & 1) {
         (value, 0) => value,
@@ -73,12 +75,12 @@ fn sum_effects(message: u64) -> impl Iterator<Item = u8> {
     (0..N_BITS).map(move |at| effect(message, at)).chain((0..8).map(move |at| effect(!check, at)))
 }
 
-/// The place of each bit in a block of Hamming's code. The parity bit has none.
+/// Returns each bit's position in the Hamming code; the overall parity bit has position 0.
 fn hamming_effects() -> impl Iterator<Item = u8> {
     0..=hamming::PLACES as u8
 }
 
-/// In how many ways so many of these effects add up to each number.
+/// Counts, for each possible sum, the subsets of `n_flips` effects that add up to it.
 fn counts(effects: impl Iterator<Item = u8>, n_flips: u32, add: fn(u8, u8) -> u8) -> [f64; 256] {
     let mut counts = vec![[0.0; 256]; n_flips as usize + 1];
     counts[0][0] = 1.0;
@@ -103,7 +105,7 @@ fn counted(counts: &[f64; 256], outcome: impl Fn(u8) -> CheckOutcome) -> Parts {
 
 fn sampled(code: Code, message: u64, n_flips: u32, n_lost: u32) -> Parts {
     let mut luck = stream(1, "codes", "flips");
-    // The lowest bits are those of the last characters.
+    // The lowest bits belong to the last bytes, which are erased.
     let first = u64::from(8 * n_lost);
     let n_bits = u64::from(N_BITS + code.n_check()) - first;
     let mut flips = || {
@@ -142,7 +144,7 @@ mod tests {
         }
     }
 
-    /// All ways to change `n` of the bits from `from` on.
+    /// Calls `each` with every way to flip `n` of the bits from `from` onwards.
     fn ways(n: u32, from: u32, bits: u32, flips: Block, each: &mut dyn FnMut(Block)) {
         if n == 0 {
             return each(flips);

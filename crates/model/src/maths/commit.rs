@@ -1,45 +1,45 @@
-//! How many transactions a crash of their coordinator leaves waiting.
+//! Number of transactions that a coordinator crash leaves in doubt in two-phase commit.
 //!
-//! A transaction is in doubt from its first vote until its participants hear the decision: a journey for the vote, a
-//! forced write of the decision, and a journey back. By Little's law (1961) the mean number in doubt at any moment is
-//! the rate times that span. If transactions begin at random, the number is Poisson's, so there is at least one with
-//! probability 1 − e^(−mean). [`sample`] lets transactions begin at random and crashes the coordinator.
+//! A transaction is in doubt from its first vote until its participants learn the decision: one message delay for the
+//! vote, an fsync of the decision, and one message delay back. By Little's law (1961), the mean number in doubt is the
+//! transaction rate times that span. With Poisson arrivals the number is Poisson-distributed, so at least one is in
+//! doubt with probability 1 − e^(−mean). [`sample`] simulates the same.
 
 use crate::maths::confidence::{Mean, Share};
 use crate::maths::service_time::waited;
 use crate::prng::stream;
 use crate::tick::Tick;
 
-/// How long a transaction is in doubt.
+/// Returns how long a transaction is in doubt, given the one-way message delay and the fsync time.
 pub fn span(journey: Tick, forced_write: Tick) -> Tick {
     Tick(2 * journey.0 + forced_write.0)
 }
 
-/// The mean number of transactions in doubt, if so many begin each second.
+/// Returns the mean number of transactions in doubt, if `per_second` start each second.
 pub fn in_doubt(per_second: u32, span: Tick) -> f64 {
     f64::from(per_second) * span.0 as f64 / Tick::SECOND.0 as f64
 }
 
-/// The probability that at least one is in doubt.
+/// Returns the probability that at least one transaction is in doubt.
 pub fn any_in_doubt(per_second: u32, span: Tick) -> f64 {
     -libm::expm1(-in_doubt(per_second, span))
 }
 
-/// What simulated crashes left waiting.
+/// Result of simulated coordinator crashes.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Sample {
-    /// Transactions in doubt at a crash; none where there were fewer than two crashes.
+    /// Mean number of transactions in doubt at a crash; `None` for fewer than two crashes.
     pub in_doubt: Option<Mean>,
     /// Crashes that left at least one in doubt.
     pub any: Share,
 }
 
-/// Lets transactions begin at random, and crashes so many coordinators, each at a moment of its own.
+/// Simulates `n_crashes` independent coordinator crashes under Poisson arrivals.
 pub fn sample(per_second: u32, span: Tick, n_crashes: u32, seed: u64) -> Sample {
     let mut starts = stream(seed, "commit", "starts");
     let mean_gap = Tick::SECOND.0 as f64 / f64::from(per_second.max(1));
     let mut gap = || waited(mean_gap, &mut starts);
-    // Looking back from the crash: those that began within the span are in doubt.
+    // Look back from the crash: transactions that started within the span are in doubt.
     let mut n_waiting = || {
         let (mut before, mut n) = (gap(), 0_u32);
         while before < span.0 as f64 {

@@ -1,38 +1,37 @@
-//! How sure a simulation can be: Student's interval of a mean over independent years, Wilson's of a share.
+//! Confidence intervals for simulation results: Student's t for means, and the Wilson score interval for proportions.
 //!
-//! The yearly unavailabilities are one sample of n; the interval of their mean is mean ± t·s/√n, with t the 97.5 %
-//! quantile of Student's t with n − 1 degrees of freedom. Years with few outages are far from normally distributed, so
-//! with fewer than [`N_OUTAGES_ROUGH`] outages in all the interval is rough and covers less than it says.
+//! The unavailabilities of n independent years form a sample. The interval of their mean is mean ± t·s/√n, where t is
+//! the 97.5 % quantile of Student's t with n − 1 degrees of freedom. Years with few outages are far from normally
+//! distributed, so with fewer than [`N_OUTAGES_ROUGH`] outages in total the interval's coverage is below 95 %.
 //!
-//! Where nothing was seen at all, there is no spread to go by, and the honest statement is a bound: if outages come at
-//! a constant rate r, none in n years has probability e^(−rn), so at 95 % confidence r is at most −ln 0.05 / n (the
-//! "rule of three").
+//! If no outage was observed there is no variance, so an upper bound is reported instead. At a constant rate r, n years
+//! without an outage have probability e^(−rn), so at 95 % confidence r is at most −ln 0.05 / n (the "rule of three").
 //!
-//! A [`Share`] counts how often something happened in so many independent trials. Its interval is Wilson's (1927),
-//! which stays within 0 to 1, is never empty, and covers what it says even where nearly all trials, or none, hit.
+//! A [`Share`] counts successes in independent trials. Its interval is Wilson's (1927), which stays within 0 to 1, is
+//! never empty, and keeps its coverage even if nearly all trials succeed or fail.
 
 use super::probability::Chance;
 use crate::tick::Tick;
 
-/// Fewer outages than this make the interval a rough one.
+/// Number of outages below which the interval is only approximate.
 pub const N_OUTAGES_ROUGH: u64 = 30;
 
-/// A 95 % confidence interval of the mean availability, or what can be said instead.
+/// A 95 % confidence interval of the mean availability, or a fallback if there is none.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Interval {
     /// Student's t over the years, clamped to 0..=1.
     Student {
-        /// The lower end, the less available.
+        /// The lower end.
         low: Chance,
         /// The upper end.
         high: Chance,
     },
-    /// The system was never down: at 95 % confidence it goes down no more often than this.
+    /// The system was never down, so only an upper bound on the outage rate is known.
     NoOutageSeen {
-        /// Outages a year, −ln 0.05 / years.
+        /// 95 % upper bound in outages per year: −ln 0.05 / years.
         rate_max_per_year: f64,
     },
-    /// A single year has no spread.
+    /// The variance cannot be estimated from a single year.
     OneYearOnly,
 }
 
@@ -40,18 +39,18 @@ pub enum Interval {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Mean {
     pub value: f64,
-    /// The interval reaches so far to either side.
+    /// Half-width of the interval.
     pub half: f64,
     /// The size of the sample.
     pub n: u32,
 }
 
-/// How many of so many independent trials hit.
+/// A sample proportion: successes in independent trials.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Share {
-    /// The trials that hit, at most `trials`.
+    /// Number of successes, at most `trials`.
     pub hits: u32,
-    /// All trials.
+    /// Number of trials.
     pub trials: u32,
 }
 
@@ -59,22 +58,22 @@ pub struct Share {
 const Z_975: f64 = 1.959_963_984_540_054;
 
 impl Share {
-    /// The share of hits, as `up`; up where there were no trials.
+    /// Returns the proportion of successes as `up`; 1 if there were no trials.
     pub fn value(self) -> Chance {
         Chance::from_parts(self.hits.into(), self.trials.saturating_sub(self.hits).into())
     }
 
-    /// The lower and the upper end of its 95 % confidence interval; see [`wilson`].
+    /// Returns the lower and upper ends of the 95 % confidence interval; see [`wilson`].
     pub fn interval95(self) -> (Chance, Chance) {
         wilson(self.hits, self.trials)
     }
 }
 
-/// Wilson's 95 % score interval (1927) for a share of `hits` in `trials`: its lower and upper end.
+/// Returns the lower and upper ends of the 95 % Wilson score interval (1927) for `hits` successes in `trials`.
 ///
-/// The ends solve (p − h/n)² = z²·p(1 − p)/n. The upper root is a sum of positive terms, the lower follows from the
-/// product of the two, and the same with the misses gives the complements: nothing is subtracted from one. Everything
-/// is possible where there were no trials.
+/// The ends solve (p − h/n)² = z²·p(1 − p)/n. To avoid cancellation, the upper root is computed as a sum of positive
+/// terms, the lower from the product of the roots, and the complements likewise from the failures. With no trials the
+/// interval is 0 to 1.
 pub fn wilson(hits: u32, trials: u32) -> (Chance, Chance) {
     if trials == 0 {
         return (Chance::DOWN, Chance::UP);
@@ -89,7 +88,7 @@ pub fn wilson(hits: u32, trials: u32) -> (Chance, Chance) {
 }
 
 impl Mean {
-    /// The mean of independent values, or none where there are fewer than two, which have no spread.
+    /// Computes the mean and interval of independent samples. Returns `None` for fewer than two.
     pub fn of(values: impl Iterator<Item = f64> + Clone) -> Option<Mean> {
         let n = values.clone().count();
         if n < 2 {
@@ -101,14 +100,14 @@ impl Mean {
         Some(Mean { value: mean, half: t_quantile_975((n - 1) as u32) * error, n: n as u32 })
     }
 
-    /// Whether the interval holds a value.
+    /// Returns whether the interval contains `value`.
     pub fn contains(self, value: f64) -> bool {
         (value - self.value).abs() <= self.half
     }
 }
 
 impl Interval {
-    /// The interval for the downtimes of independent years, in which so many outages were seen.
+    /// Computes the interval from the downtimes of independent years and their total number of outages.
     pub fn of(downtimes: &[Tick], n_outages: u64) -> Interval {
         let n = downtimes.len();
         if n_outages == 0 {
@@ -122,7 +121,7 @@ impl Interval {
         }
     }
 
-    /// Whether the interval holds a chance; `None` where there are no ends.
+    /// Returns whether the interval contains a probability, or `None` if it has no ends.
     pub fn contains(self, chance: Chance) -> Option<bool> {
         match self {
             Interval::Student { low, high } => Some(high.down <= chance.down && chance.down <= low.down),
@@ -131,7 +130,7 @@ impl Interval {
     }
 }
 
-/// The 97.5 % quantile of Student's t with `n` degrees of freedom, at least 1.
+/// Returns the 97.5 % quantile of Student's t with `n` degrees of freedom (at least 1).
 ///
 /// In closed form for 1 and 2, else the expansion of Abramowitz and Stegun 26.7.5 (error below 0.2 % at 3, falling
 /// fast).

@@ -1,30 +1,30 @@
-//! How often a queue hands out a message, if luck decides what is lost and how long work takes.
+//! Redelivery rates of an at-least-once queue under random message loss and random processing times.
 //!
-//! A message comes again until its “done” has arrived. If each “done” is lost with probability p, the number of
-//! deliveries is geometric with mean 1/(1 − p). Lost messages do not count: the queue sends them again, and no server
-//! has seen them. If work takes an exponential time of mean m, a second server gets the message with probability
-//! e^(−hidden/m). Simulated messages stand beside both formulae, so that they are held against something independent.
+//! A message is redelivered until its acknowledgement arrives. If each acknowledgement is lost with probability p, the
+//! number of deliveries is geometric with mean 1/(1 − p). Lost deliveries do not count, since no server sees them. If
+//! the processing time is exponential with mean m, it exceeds the visibility timeout v with probability e^(−v/m), and a
+//! second server gets the message. Each formula has a simulation as an independent check.
 
 use crate::maths::confidence::{Mean, Share};
 use crate::maths::service_time::waited;
 use crate::prng::{stream, uniform_53};
 use crate::tick::Tick;
 
-/// Draws are whole numbers up to this.
+/// Upper limit of `uniform_53`.
 const UNIT: f64 = (1_u64 << 53) as f64;
 
-/// The mean number of deliveries, if so many of a hundred confirmations are lost: less than 100.
+/// Returns the mean number of deliveries if `loss_percent` (below 100) of the acknowledgements are lost.
 pub fn deliveries(loss_percent: u8) -> f64 {
     100.0 / (100.0 - f64::from(loss_percent))
 }
 
-/// The probability that work of this mean length outlasts the time for which the queue hides a message.
+/// Returns the probability that an exponential processing time of mean `work` exceeds the visibility timeout.
 pub fn handed_out_again(hidden: Tick, work: Tick) -> f64 {
     if work == Tick::ZERO { 0.0 } else { libm::exp(-(hidden.0 as f64) / work.0 as f64) }
 }
 
-/// Plays so many messages, and counts their deliveries. A message and its confirmation are lost with the same
-/// probability, less than 100 %. There is no mean of fewer than two messages.
+/// Simulates the deliveries per message. Deliveries and acknowledgements are lost with the same probability, below 100
+/// %. Returns `None` for fewer than two messages.
 pub fn sample_deliveries(loss_percent: u8, n_messages: u32, seed: u64) -> Option<Mean> {
     let mut losses = stream(seed, "delivery", "loss");
     let mut is_lost = || uniform_53(&mut losses) as f64 <= UNIT * f64::from(loss_percent) / 100.0;
@@ -43,7 +43,7 @@ pub fn sample_deliveries(loss_percent: u8, n_messages: u32, seed: u64) -> Option
     Mean::of(counts.iter().map(|n| f64::from(*n)))
 }
 
-/// Plays so many messages whose work takes an exponential time, and counts those that a second server gets.
+/// Simulates messages with exponential processing times, and counts those that are redelivered.
 pub fn sample_again(hidden: Tick, work: Tick, n_messages: u32, seed: u64) -> Share {
     let mut times = stream(seed, "delivery", "work");
     let mut is_slow = || waited(work.0 as f64, &mut times) > hidden.0 as f64;

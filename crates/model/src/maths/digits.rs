@@ -1,19 +1,19 @@
-//! The decimal digits of a float, rounded exactly.
+//! Correctly rounded decimal digits of a float, without the standard library's float formatting.
 //!
-//! A float is m·2^−s with a whole m. As 2^−s = 5^s·10^−s, the whole number m·5^s has all its decimal digits, and these
-//! are rounded like any decimal: to the nearest, and a tie to the even digit. The standard library does the same with
-//! more speed and some 15 kB of code; the tests hold one against the other.
+//! A float is m·2^−s for an integer m. Since 2^−s = 5^s·10^−s, the big integer m·5^s has all its decimal digits, which
+//! are then rounded half to even. The standard library does the same faster, but costs some 15 kB of code; the tests
+//! compare the two.
 
 use std::cmp::Ordering;
 
 /// Nine decimal digits to a limb.
 const LIMB: u64 = 1_000_000_000;
 
-/// A number from 0 to 1 rounded to d.ddd·10^e: (dddd, e).
+/// Rounds a number from 0 to 1 to the form d.ddd·10^e, and returns (dddd, e).
 pub(super) fn four_digits(value: f64) -> (u64, i32) {
     let (mantissa, shift) = parts(value);
     let limbs = whole(mantissa, shift);
-    // All that matters stands in the first two limbs, and in whether any digit follows.
+    // Rounding depends only on the top two limbs and on whether any non-zero digit follows.
     let (first, second) = (limbs[limbs.len() - 1], limbs[limbs.len() - 2]);
     let n_first = first.to_string().len();
     let exponent = (n_first + 9 * (limbs.len() - 1)) as i32 - 1 - shift as i32;
@@ -32,7 +32,7 @@ pub(super) fn four_digits(value: f64) -> (u64, i32) {
     }
 }
 
-/// The m and s of a float m·2^−s below 2^53.
+/// Decomposes a float below 2^53 into the m and s of m·2^−s.
 fn parts(value: f64) -> (u64, u32) {
     const MANTISSA_BITS: u32 = 52;
     let bits = value.to_bits();
@@ -43,12 +43,12 @@ fn parts(value: f64) -> (u64, u32) {
     }
 }
 
-/// The number m·5^s in limbs, the lowest first: at least two, and the highest above 0 unless there are just two.
+/// Returns m·5^s as little-endian limbs: at least two, with no leading zero limb unless there are exactly two.
 fn whole(m: u64, s: u32) -> Vec<u64> {
     let mut limbs = vec![m % LIMB, m / LIMB];
     let mut left = s;
     while left > 0 {
-        // 5^12 is the greatest power below a limb's, so what is carried is a limb again.
+        // 5^12 is the largest power of 5 below `LIMB`, so the carry fits in one limb.
         let step = left.min(12);
         left -= step;
         let mut carried = 0;
@@ -66,7 +66,7 @@ mod tests {
     use super::*;
     use crate::prng;
 
-    /// The standard library's digits, which are exact too.
+    /// Compares with the standard library's digits, which are also exact.
     fn check(value: f64) {
         let text = format!("{value:.3e}");
         let (digits, exponent) = text.split_once('e').expect("scientific");
@@ -79,7 +79,7 @@ mod tests {
         let mut stream = prng::stream(1, "test", "digits");
         for _ in 0..5_000 {
             let share = prng::uniform_53(&mut stream) as f64 / (1u64 << 53) as f64;
-            // Even in the number, and even in its logarithm down to the smallest there is.
+            // Sample uniformly in the value, and uniformly in its logarithm down to the subnormals.
             check(share);
             let any = f64::from_bits((share * 1.0f64.to_bits() as f64) as u64);
             check(any);

@@ -1,45 +1,45 @@
-//! How fast changes can be saved, and how much a power cut or a failure costs.
+//! Durability trade-offs: fsync throughput, data lost in a power cut, and the cost of checkpointing.
 //!
-//! A force takes about as long for fifty changes as for one, so what a disk saves each second grows with the group.
-//! Where changes are forced only from time to time, a power cut loses those since the last force: on average half of
-//! a period's, at worst all. Where a long computation saves checkpoints, each costs time, and a failure costs the
-//! work since the last one (Young, *A First Order Approximation to the Optimum Checkpoint Interval*, 1974).
-//! [`sample_lost`] and [`sample_cost`] play both.
+//! An fsync takes about as long for fifty writes as for one, so throughput grows with the group commit size. With
+//! periodic fsync, a power cut loses the writes since the last one: half a period's on average, a whole period's at
+//! worst. In a long computation each checkpoint costs time, and a failure costs the work since the last one (Young, *A
+//! First Order Approximation to the Optimum Checkpoint Interval*, 1974). [`sample_lost`] and [`sample_cost`] simulate
+//! these two losses.
 
 use crate::maths::confidence::Mean;
 use crate::maths::service_time::waited;
 use crate::prng::stream;
 use crate::tick::Tick;
 
-/// How many changes a disk can save each second, so many at a time; none where nothing is waited for.
+/// Returns the durable writes per second with group commit, or `None` if writes never wait for an fsync.
 pub fn saved_per_second(n_together: u32, force: Tick, n_forces: u32) -> Option<u64> {
     (u64::from(n_together) * Tick::SECOND.0).checked_div(force.0 * u64::from(n_forces))
 }
 
-/// The mean number of changes that a power cut loses, if they are forced after each such period.
+/// Returns the mean number of writes that a power cut loses with one fsync per `period`.
 pub fn lost_mean(per_second: u32, period: Tick) -> f64 {
     lost_max(per_second, period) / 2.0
 }
 
-/// The number of changes that it loses at worst, just before a force.
+/// Returns the worst-case number of lost writes, for a power cut just before an fsync.
 pub fn lost_max(per_second: u32, period: Tick) -> f64 {
     f64::from(per_second) * period.0 as f64 / Tick::SECOND.0 as f64
 }
 
-/// Of the whole time, the share that checkpoints and repeated work cost, if failures come at random.
+/// Returns the share of time spent on checkpoints and redone work, with exponentially distributed failures.
 ///
-/// Until a failure, on average 1 / (e^((τ + c) / M) − 1) intervals are worked through and saved. The rest is lost.
+/// On average 1 / (e^((τ + c) / M) − 1) intervals are completed and saved before a failure. The rest is lost.
 pub fn checkpoint_cost(cost: Tick, interval: Tick, mtbf: Tick) -> f64 {
     let [cost, interval, mtbf] = [cost, interval, mtbf].map(|span| span.0 as f64);
     1.0 - interval / mtbf / libm::expm1((interval + cost) / mtbf)
 }
 
-/// What so many power cuts lose, each at a moment of its own, while changes come at random.
+/// Simulates the writes lost in `n_cuts` power cuts under Poisson arrivals.
 pub fn sample_lost(per_second: u32, period: Tick, n_cuts: u32, seed: u64) -> Option<Mean> {
     let mut luck = stream(seed, "saving", "changes");
     let gap = Tick::SECOND.0 as f64 / f64::from(per_second.max(1));
     let lost = |cut: u32| {
-        // Spread over the period, so that chance is in the changes alone.
+        // Spread the cuts evenly over the period, so that only the arrivals are random.
         let since_force = period.0 as f64 * (f64::from(cut) + 0.5) / f64::from(n_cuts);
         let (mut before, mut n) = (waited(gap, &mut luck), 0_u32);
         while before < since_force {
@@ -51,7 +51,7 @@ pub fn sample_lost(per_second: u32, period: Tick, n_cuts: u32, seed: u64) -> Opt
     Mean::of((0..n_cuts).map(lost).collect::<Vec<_>>().into_iter())
 }
 
-/// The share of the time that checkpoints and repeated work cost, over so many failures at random moments.
+/// Estimates [`checkpoint_cost`] by simulating `n_failures` failures.
 pub fn sample_cost(cost: Tick, interval: Tick, mtbf: Tick, n_failures: u32, seed: u64) -> Option<Mean> {
     let mut luck = stream(seed, "saving", "failures");
     let [cost, interval, mtbf] = [cost, interval, mtbf].map(|span| span.0 as f64);
@@ -87,7 +87,7 @@ mod tests {
         }
     }
 
-    /// Computed apart from this code: 37.9 minutes, which cost 2.6 %.
+    /// Computed independently: 37.9 minutes, which cost 2.6 %.
     #[test]
     fn youngs_interval_costs_what_simulated_failures_cost() {
         let (cost, mtbf) = (Tick(30 * Tick::SECOND.0), Tick::DAY);

@@ -1,13 +1,13 @@
-//! What elections and commits take, in closed form.
+//! Closed forms for Raft's commit latency and for the probability of an uncontested election.
 
-/// The mean time until the `k`-th fastest of `n` answers is there, if each takes an exponential time with that mean
-/// (Rényi 1953): mean · Σ 1/i, for i from n − k + 1 to n. A leader of 2k + 1 servers waits for k of 2k.
+/// Returns the mean time until the `k`-th fastest of `n` replies with exponential latencies of the given mean (Rényi
+/// 1953): mean · Σ 1/i, for i from n − k + 1 to n. A leader of 2k + 1 servers waits for k of 2k.
 pub fn kth_answer(mean: f64, k: u8, n: u8) -> f64 {
     mean * (0..k.min(n)).map(|done| 1.0 / f64::from(n - done)).sum::<f64>()
 }
 
-/// The chance that the first of `n` servers to stand is alone for as long as its question takes, if each waits for a
-/// time drawn evenly from a range of length `spread`: (1 − question / spread)ⁿ.
+/// Returns the probability that no other of `n` servers times out before the first candidate's vote request arrives,
+/// with election timeouts uniform over a range of length `spread`: (1 − latency / spread)ⁿ.
 pub fn first_is_alone(question: f64, spread: f64, n: u8) -> f64 {
     let free = 1.0 - question / spread;
     if free > 0.0 { libm::pow(free, f64::from(n)) } else { 0.0 }

@@ -1,86 +1,82 @@
-//! Estimates on the back of an envelope: what one multiplies out before anything is built, and is asked for in
-//! interviews and exams.
+//! Back-of-the-envelope formulae used in system design, interviews and exams.
 //!
-//! Each is a formula of its own with its source. Rates are per second; a count need not be whole.
-//!
-//! Left out: what the simulators of this package do better. These are means and limits, not distributions.
+//! Each function is one formula with its source. Rates are per second, and counts may be fractional. The results are
+//! means and bounds; for distributions, use the crate's simulators.
 
 use super::probability::Chance;
 use crate::tick::Tick;
 
 const SECOND_US: f64 = 1_000_000.0;
 
-/// L = λW: how many requests are under way at once, where `rate` arrive a second and each stays for `time` (Little
-/// 1961).
+/// Little's law, L = λW: the mean number of requests in flight if `rate` arrive per second and each takes `time`
+/// (Little 1961).
 pub fn in_flight(rate: f64, time: Tick) -> f64 {
     rate * (time.0 as f64 / SECOND_US)
 }
 
-/// T = S/(1 − ρ): the mean time from arrival to answer of one server with Poisson arrivals and exponential service of
-/// mean S, busy a share ρ = `utilisation.up` of the time (M/M/1; Kleinrock, Queueing Systems I, 1975). None at or
-/// above full use, where the queue grows without end.
+/// M/M/1 response time, T = S/(1 − ρ), for mean service time S and ρ = `utilisation.up` (Kleinrock, Queueing Systems I,
+/// 1975). Returns `None` at full utilisation, where the queue grows without bound.
 pub fn response_time(service: Tick, utilisation: Chance) -> Option<Tick> {
     (utilisation.down > 0.0).then(|| Tick(libm::round(service.0 as f64 / utilisation.down) as u64))
 }
 
-/// 1 − (1 − p)ⁿ: the chance that at least one of `n` parallel calls is slow, if each is so by itself with the chance
-/// p = `one.up` (Dean and Barroso, The Tail at Scale, 2013).
+/// Tail latency amplification, 1 − (1 − p)ⁿ: the probability that at least one of `n` parallel calls is slow, if each
+/// is independently slow with probability p = `one.up` (Dean and Barroso, The Tail at Scale, 2013).
 pub fn slowest_of(one: Chance, n: u32) -> Chance {
     Chance::parallel(std::iter::repeat_n(one, n as usize))
 }
 
-/// h·t₁ + (1 − h)·t₂: the mean time of a read through a cache that answers a share h of them in `hit`, and all others
-/// in `miss` (Hennessy and Patterson, Computer Architecture, the average memory access time; here the time of a miss
-/// is all of it).
+/// Mean read latency through a cache with hit ratio h, h·t₁ + (1 − h)·t₂ (the average memory access time of Hennessy
+/// and Patterson, Computer Architecture). Here `miss` is the total latency of a miss, not the penalty.
 pub fn cached_time(hits: Chance, hit: Tick, miss: Tick) -> Tick {
     Tick(libm::round(hits.up * hit.0 as f64 + hits.down * miss.0 as f64) as u64)
 }
 
-/// B/(μ − λ): how long a backlog of B takes to go away where λ arrive and μ are served a second. None if it does not.
+/// Time to drain a backlog, B/(μ − λ), for arrival rate λ and service rate μ. Returns `None` if it never drains.
 pub fn drain_time(backlog: f64, arriving: f64, served: f64) -> Option<Tick> {
     (served > arriving).then(|| Tick(libm::round(backlog / (served - arriving) * SECOND_US) as u64))
 }
 
-/// aˡ: how many calls reach the lowest of `layers` that each try up to `attempts` times, when it keeps failing (Beyer
-/// and others, Site Reliability Engineering, 2016, chapter 22). None beyond 64 bits.
+/// Retry amplification, aˡ: the calls that reach a failing bottom layer if each of `layers` makes up to `attempts`
+/// attempts (Beyer and others, Site Reliability Engineering, 2016, chapter 22). Returns `None` on overflow.
 pub fn retries_in_layers(attempts: u32, layers: u32) -> Option<u64> {
     u64::from(attempts).checked_pow(layers)
 }
 
-/// d·(2ʳ − 1): the waiting before `retries` retries that start at `first` and double, without jitter (Metcalfe and
-/// Boggs's exponential backoff, 1976). None beyond what a time can be.
+/// Total delay of exponential backoff without jitter, d·(2ʳ − 1), for `retries` retries whose delay starts at `first`
+/// and doubles (Metcalfe and Boggs 1976). Returns `None` on overflow.
 pub fn backoff(first: Tick, retries: u32) -> Option<Tick> {
     let doubled = 1u64.checked_shl(retries).filter(|_| retries < 63)?;
     first.0.checked_mul(doubled - 1).map(Tick)
 }
 
-/// b + r·t: the most that a token bucket of size b, full at first and refilled at r a second, lets through in a time
-/// (Turner 1986, the leaky bucket as a meter).
+/// Token bucket bound, b + r·t: the most requests admitted in `time` by an initially full bucket of size b with refill
+/// rate r (Turner 1986, the leaky bucket as a meter).
 pub fn admitted(rate: f64, burst: f64, time: Tick) -> f64 {
     burst + in_flight(rate, time)
 }
 
-/// (k + m)/k: how many times its size something takes up that is coded into k data and m parity pieces, of which any
-/// k restore it (Weatherspoon and Kubiatowicz 2002). None without data pieces.
+/// Storage overhead of erasure coding, (k + m)/k, for k data and m parity fragments of which any k suffice
+/// (Weatherspoon and Kubiatowicz 2002). Returns `None` if k is 0.
 pub fn storage_overhead(data: u32, parity: u32) -> Option<f64> {
     (data > 0).then(|| f64::from(data + parity) / f64::from(data))
 }
 
-/// √(2·C·M): the interval between checkpoints that cost C each that loses least, with a mean time M between failures
-/// (Young 1974); good while C is far below M.
+/// Optimal checkpoint interval, √(2·C·M), for checkpoint cost C and mean time between failures M (Young 1974). Accurate
+/// while C is much smaller than M.
 pub fn checkpoint_interval(cost: Tick, mtbf: Tick) -> Tick {
     Tick(libm::round((2.0 * cost.0 as f64 * mtbf.0 as f64).sqrt()) as u64)
 }
 
-/// log₂ n + ln n: the rounds until a rumour that each informed node tells to one other a round has reached all of n
-/// nodes, for large n (Frieze and Grimmett 1985, Pittel 1987).
+/// Rounds of push gossip until all n nodes are informed, log₂ n + ln n, if each informed node tells one other per round
+/// and n is large (Frieze and Grimmett 1985, Pittel 1987).
 pub fn gossip_rounds(n: u32) -> f64 {
     let n = f64::from(n.max(1));
     libm::log2(n) + libm::log(n)
 }
 
-/// U·r: of so many requests how many may fail where a share A of them has to succeed (the error budget; Beyer and
-/// others 2016, chapter 3).
+/// Error budget, U·r: how many of `requests` may fail at the given availability target (Beyer and others 2016, chapter
+/// 3).
 pub fn failures_allowed(availability: Chance, requests: f64) -> f64 {
     availability.down * requests
 }
@@ -97,7 +93,7 @@ mod tests {
 
     #[test]
     fn formulae_give_the_published_figures() {
-        // Dean and Barroso: 1 % of slow servers, a hundred of them asked: 63 % of the requests are slow.
+        // Dean and Barroso: with 1 % of servers slow and a fan-out of 100, 63 % of requests are slow.
         assert_eq!(slowest_of(Chance::from_up(0.01), 100).percent(), "63.4");
         assert_eq!(slowest_of(Chance::from_up(0.01), 100).down, Chance::series([Chance::from_up(0.99); 100]).up);
         // Beyer and others: three layers of four attempts each are 64.

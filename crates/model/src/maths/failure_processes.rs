@@ -1,49 +1,48 @@
-//! What fails and is repaired: one process for each instance, and one for each common cause.
+//! Independent failure-and-repair processes of a diagram: one per instance and one per common cause.
 //!
-//! The β-factor model (Fleming 1975; IEC 61508-6): a share β of the unavailability q of each redundant component comes
-//! from causes that strike all its redundant siblings at once. So each member of a common-cause group keeps (1 − β)·q
-//! of its own, and one shared event of chance β·q̃ strikes them all, where q̃ is the geometric mean of the members' q.
-//! A member is down if either is: its total is q less a product of the two, β(1 − β)q·q̃, which is far below q for good
-//! components.
+//! In the β-factor model (Fleming 1975; IEC 61508-6), a share β of each redundant component's unavailability q comes
+//! from causes that fail its whole group at once. Each member of a common-cause group keeps (1 − β)·q as its own, and
+//! one shared event of probability β·q̃ fails them all, where q̃ is the geometric mean of the members' q. A member is
+//! down if either is, so its total is q minus their product, β(1 − β)q·q̃, which is negligible for reliable components.
 //!
-//! Which instances form a group is [`Structure::groups`]. An instance in no group fails on its own alone.
+//! [`Structure::groups`] defines the groups. An instance outside any group has only its own process.
 
 use super::availability::CommonCause;
 use super::probability::Chance;
 use crate::block_diagram::{Diagram, Structure};
 use crate::tick::Tick;
 
-/// Something that goes down and up by itself.
+/// An independent process that alternates between up and down.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Process {
-    /// The instance, or the first of the group's.
+    /// Id of the instance, or of the group's first instance.
     pub id: String,
     /// Whether it is a common cause.
     pub is_shared: bool,
-    /// How likely it is up (or, a common cause, not at work) at a moment.
+    /// Steady-state availability. A common cause is "up" while it is not active.
     pub chance: Chance,
-    /// The members' times to repair, as far as given.
+    /// The members' mean times to repair, where specified.
     mttrs: Vec<Option<Tick>>,
 }
 
-/// A diagram's processes, a common cause always before the instances that it strikes.
+/// All processes of a diagram. A common cause precedes the instances that it affects.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Processes {
     pub all: Vec<Process>,
-    /// Each instance's own process.
+    /// Index of each instance's own process.
     pub own: Vec<usize>,
-    /// Each instance's common cause.
+    /// Index of each instance's common-cause process.
     pub shared: Vec<Option<usize>>,
 }
 
 impl Process {
-    /// The mean time to repair: the mean of the members', `default` standing in where none is given. At least 1 µs.
+    /// Returns the mean of the members' times to repair, using `default` for unspecified ones. At least 1 µs.
     pub fn mttr(&self, default: Tick) -> Tick {
         let sum: u128 = self.mttrs.iter().map(|mttr| u128::from(mttr.unwrap_or(default).0)).sum();
         Tick((sum / self.mttrs.len().max(1) as u128).max(1) as u64)
     }
 
-    /// How often it goes down in a year on average: every MTBF + MTTR = MTTR / U. Never, if it is always up or always
+    /// Returns the mean failures per year: one every MTBF + MTTR = MTTR / U. Zero if the process is always up or always
     /// down.
     pub fn failures_per_year(&self, default_mttr: Tick) -> f64 {
         if self.chance.up <= 0.0 {
@@ -81,7 +80,7 @@ impl Processes {
 }
 
 fn own(diagram: &Diagram, structure: &Structure, i: usize) -> (Chance, Option<Tick>) {
-    // A diagram has a value for each of its names.
+    // A valid diagram has a spec for every name.
     diagram.spec(&structure.instances[i].name).map_or((Chance::UP, None), |spec| (Chance::of(spec), spec.mttr()))
 }
 
@@ -91,7 +90,7 @@ fn shared(diagram: &Diagram, structure: &Structure, group: &[usize], common_caus
     Process { id: structure.instances[group[0]].id.clone(), is_shared: true, chance, mttrs }
 }
 
-/// The chance whose unavailability is the geometric mean of the members'.
+/// Returns the probability whose `down` is the geometric mean of the members'.
 fn geometric_mean(members: &[Chance]) -> Chance {
     let first = members.first().copied().unwrap_or(Chance::UP);
     if members.iter().all(|one| *one == first) {
@@ -101,7 +100,7 @@ fn geometric_mean(members: &[Chance]) -> Chance {
         down if down > 0.5 => libm::log1p(-one.up),
         down => libm::log(down),
     };
-    // −∞ where a member never fails: then there is nothing in common to fail from.
+    // This is −∞ if a member never fails, in which case there is no common-cause failure.
     let mean = members.iter().map(logarithm).sum::<f64>() / members.len() as f64;
     Chance { up: -libm::expm1(mean), down: libm::exp(mean) }
 }

@@ -1,9 +1,9 @@
-//! How long a message is under way: named distributions, drawn one word of luck at a time.
+//! Network latency distributions: constant, uniform, exponential, and published fits to production systems.
 //!
-//! One operation of a quorum has four legs (Bailis et al., "Probabilistically Bounded Staleness for Practical Partial
-//! Quorums", VLDB 2012): the write W travels to a replica, its acknowledgement A back, the read R to a replica, its
-//! reply S back. The plain distributions treat them alike; the published ones are fits to production systems (their
-//! table 3), each a mixture of a Pareto body and an exponential tail, where the write may have a fit of its own:
+//! A quorum write and read have four legs, the WARS model (Bailis et al., "Probabilistically Bounded Staleness for
+//! Practical Partial Quorums", VLDB 2012): the write W to a replica, its acknowledgement A, the read R to a replica,
+//! and its reply S. The simple distributions treat all legs alike. The published fits (the paper's table 3) are
+//! mixtures of a Pareto body and an exponential tail, some with a separate fit for the write:
 //!
 //! | name        | write                             | acknowledgement, read, reply      |
 //! |-------------|-----------------------------------|-----------------------------------|
@@ -12,14 +12,14 @@
 //! | `ymmr`      | 93.9 % P(3, 3.5) + E(0.0028)      | 98.2 % P(1.5, 3.8) + E(0.0217)    |
 //! | `wan`       | as `lnkd-disk`, and 75 ms more each way to a replica outside the local data centre |
 //!
-//! P(x, α) is Pareto with the minimum x in milliseconds, E(λ) exponential with λ per millisecond. For the write of
-//! `ymmr` the paper prints α = 3.35, yet its authors' simulator has 3.5, and only 3.5 gives the figures they report.
+//! P(x, α) is Pareto with minimum x in milliseconds, and E(λ) is exponential with rate λ per millisecond. For the
+//! `ymmr` write the paper prints α = 3.35, but the authors' simulator uses 3.5, and only 3.5 reproduces their figures.
 //!
-//! Every draw takes exactly one word from its stream, whatever the distribution, and small words mean slow messages
-//! everywhere: the same seed gives two settings the same luck. Pareto and exponential are drawn by inversion from one
-//! logarithm: with L = −ln u, the exponential is L/λ and the Pareto x·e^(L/α).
+//! Every draw consumes exactly one word of the RNG, and in every distribution smaller words give slower messages. Two
+//! settings with the same seed are therefore compared on common random numbers. Pareto and exponential are sampled by
+//! inverse transform: with L = −ln u, the exponential is L/λ and the Pareto x·e^(L/α).
 //!
-//! Left out: legs that depend on each other, on the load or on the hour, as they do in a real system.
+//! Not modelled: correlation between legs, and dependence on load or time of day.
 
 use std::fmt;
 use std::str::FromStr;
@@ -40,18 +40,18 @@ pub enum Leg {
     Reply,
 }
 
-/// How the time on a leg is distributed. Notation: `5ms`, `2ms..8ms`, `exp 5ms`, `lnkd-ssd`, `lnkd-disk`, `ymmr`,
+/// A distribution of one-way message latency. Notation: `5ms`, `2ms..8ms`, `exp 5ms`, `lnkd-ssd`, `lnkd-disk`, `ymmr`,
 /// `wan`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Latency {
-    /// Always the same, 0 to [`LATENCY_MAX`].
+    /// Constant, from 0 to [`LATENCY_MAX`].
     Constant(Tick),
-    /// Even between two ends, both 0 to [`LATENCY_MAX`] and `min` at most `max`.
+    /// Uniform between two bounds, both from 0 to [`LATENCY_MAX`], with `min` at most `max`.
     Uniform {
-        /// The shortest.
+        /// The lower bound.
         min: Tick,
-        /// The longest.
+        /// The upper bound.
         max: Tick,
     },
     /// Exponential: most are short, and a few are several times the mean.
@@ -65,37 +65,37 @@ pub enum Latency {
     LnkdDisk,
     /// The fit to Yammer's Riak, with a long tail.
     Ymmr,
-    /// [`Latency::LnkdDisk`] over data centres: 75 ms more each way to a remote replica.
+    /// [`Latency::LnkdDisk`] across data centres: 75 ms more each way to a remote replica.
     Wan,
 }
 
-/// Why a text is not a [`Latency`].
+/// Error from parsing a [`Latency`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LatencyError {
-    /// Neither a duration nor a name; holds the text.
+    /// Neither a duration nor a known name; contains the text.
     Unknown(String),
-    /// A duration in it is none.
+    /// An invalid duration.
     Duration(DurationError),
-    /// A duration above [`LATENCY_MAX`]; holds the text.
+    /// A duration above [`LATENCY_MAX`]; contains the text.
     TooLong(String),
-    /// The first end is above the second; holds the ends the right way round.
+    /// The bounds are reversed; contains the corrected range.
     Backwards(Latency),
 }
 
-/// The greatest duration that a latency's notation accepts.
+/// Maximum duration that the notation accepts.
 pub const LATENCY_MAX: Tick = Tick::MINUTE;
 
-/// No message is under way for longer than this, whatever its tail.
+/// Cap on a sampled latency, however heavy the tail.
 pub const DRAWN_MAX: Tick = Tick::HOUR;
 
-/// What `wan` adds on each leg to or from a remote replica, in milliseconds.
+/// Extra latency of `wan` on each leg to or from a remote replica, in milliseconds.
 pub(super) const REMOTE_MS: f64 = 75.0;
 
 const UNIT_53: f64 = (1u64 << 53) as f64;
 
 /// A Pareto body and an exponential tail.
 struct Mixture {
-    /// The share of the exponential, which takes the small words.
+    /// Weight of the exponential component, which is chosen by small random words.
     tail_share: f64,
     /// The Pareto's minimum in milliseconds.
     minimum_ms: f64,
@@ -111,19 +111,20 @@ const YMMR_WRITE: Mixture = Mixture { tail_share: 0.061, minimum_ms: 3.0, shape:
 const YMMR_OTHER: Mixture = Mixture { tail_share: 0.018, minimum_ms: 1.5, shape: 3.8, rate_per_ms: 0.0217 };
 
 impl Latency {
-    /// The published ones, which have a name for a notation.
+    /// Returns the published fits, which are written by name.
     pub fn all_named() -> [Latency; 4] {
         [Latency::LnkdSsd, Latency::LnkdDisk, Latency::Ymmr, Latency::Wan]
     }
 
-    /// Whether it is a published fit.
+    /// Returns whether this is a published fit.
     pub fn is_published(self) -> bool {
         self.name().is_some()
     }
 
-    /// Draws the time on a leg in milliseconds, above or equal to 0 and finite; takes one word from the stream.
+    /// Samples the latency of a leg in milliseconds (finite and non-negative), consuming one word of the RNG.
     ///
-    /// `is_remote` says that the replica is in another data centre than the coordinator; only [`Latency::Wan`] minds.
+    /// `is_remote` means that the replica and the coordinator are in different data centres. It affects only
+    /// [`Latency::Wan`].
     pub fn draw_ms(self, leg: Leg, is_remote: bool, stream: &mut Stream) -> f64 {
         let u = uniform_53(stream) as f64 / UNIT_53;
         match self {
@@ -136,9 +137,9 @@ impl Latency {
         }
     }
 
-    /// Draws the time on a leg, in whole microseconds; takes one word from the stream.
+    /// Samples the latency of a leg in whole microseconds, consuming one word of the RNG.
     ///
-    /// At least a microsecond, except for a constant of none, and at most [`DRAWN_MAX`].
+    /// The result is at most [`DRAWN_MAX`], and at least a microsecond unless the latency is a constant zero.
     pub fn draw(self, leg: Leg, is_remote: bool, stream: &mut Stream) -> Tick {
         let ms = self.draw_ms(leg, is_remote, stream);
         match self {
@@ -147,7 +148,7 @@ impl Latency {
         }
     }
 
-    /// The mean time on a leg in milliseconds, in closed form: α·x/(α − 1) for the Pareto, 1/λ for the exponential.
+    /// Returns the mean latency of a leg in milliseconds: α·x/(α − 1) for the Pareto, 1/λ for the exponential.
     pub fn mean_ms(self, leg: Leg, is_remote: bool) -> f64 {
         match self {
             Latency::Constant(latency) => milliseconds(latency),
@@ -159,7 +160,7 @@ impl Latency {
         }
     }
 
-    /// The fit for a leg; the plain distributions, which have none, never ask.
+    /// Returns the fit for a leg. Meaningful only for published fits.
     fn mixture(self, leg: Leg) -> &'static Mixture {
         match (self, leg) {
             (Latency::LnkdDisk | Latency::Wan, Leg::Write) => &DISK_WRITE,
@@ -185,12 +186,12 @@ impl Latency {
 }
 
 impl Mixture {
-    /// The value in milliseconds for a uniform `u` in (0, 1].
+    /// Maps a uniform `u` in (0, 1] to a latency in milliseconds.
     fn inverse(&self, u: f64) -> f64 {
         if u <= self.tail_share {
             -libm::log(u / self.tail_share) / self.rate_per_ms
         } else {
-            // What is left of the unit is as good as new.
+            // Rescaled, the rest of the interval is again uniform.
             let u = (u - self.tail_share) / (1.0 - self.tail_share);
             self.minimum_ms * libm::exp(-libm::log(u) / self.shape)
         }
@@ -283,7 +284,7 @@ mod tests {
         assert_eq!(input.parse::<Latency>().expect_err(input).to_string(), expect);
     }
 
-    /// One of each kind, and the ends of the ranges.
+    /// Returns one distribution of each kind, including boundary values.
     fn samples() -> Vec<Latency> {
         let ms = |n: u64| Tick(n * 1000);
         let mut all = vec![
@@ -355,7 +356,7 @@ mod tests {
         assert!(DISK_WRITE.inverse(0.62 + 1e-16).is_finite());
     }
 
-    /// The chance of at most `ms`, written down from the definitions and not from the way they are drawn.
+    /// The CDF, written from the definitions independently of the sampler.
     fn at_most(latency: Latency, leg: Leg, ms: f64) -> f64 {
         let pareto = |min: f64, shape: f64| if ms < min { 0.0 } else { 1.0 - libm::pow(min / ms, shape) };
         let exponential = |rate: f64| 1.0 - libm::exp(-rate * ms);
@@ -384,7 +385,7 @@ mod tests {
                 drawn.sort_by(f64::total_cmp);
                 let gap = |(i, &ms): (usize, &f64)| (at_most(latency, leg, ms) - i as f64 / N as f64).abs();
                 let greatest = drawn.iter().enumerate().map(gap).fold(0.0, f64::max);
-                // Kolmogorov and Smirnov: one sample in a thousand is further off than 1.95/√n.
+                // Kolmogorov–Smirnov test: the statistic exceeds 1.95/√n with probability 0.001.
                 assert!(greatest < 1.95 / (N as f64).sqrt(), "{latency} {leg:?}: off by {greatest}");
             }
         }
@@ -394,7 +395,7 @@ mod tests {
     fn means_agree_with_the_draws() {
         const N: usize = 200_000;
         for latency in samples() {
-            // The write of a spinning disk has no variance to judge its mean by; the test of its distribution does.
+            // The spinning-disk write has infinite variance, so only the distribution test covers it.
             let judged = LEGS.into_iter().filter(|&leg| !std::ptr::eq(latency.mixture(leg), &DISK_WRITE));
             for leg in judged {
                 let mut stream = prng::stream(4, "test", "mean");

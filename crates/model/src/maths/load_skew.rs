@@ -1,13 +1,13 @@
-//! How evenly a load lies on nodes: the coefficient of variation, measured and in closed form.
+//! Load skew across nodes, as a coefficient of variation (CV): measured and in closed form.
 //!
-//! The coefficient of variation is the standard deviation over the mean, here of all nodes there are and not of a
-//! sample, so it divides by n. With n keys that each fall on one of N equal nodes by a good hash, the keys of a node
-//! are binomially distributed with the mean n/N and the variance n/N·(1 − 1/N), which gives √((N − 1)/n).
+//! The CV is the standard deviation divided by the mean. The nodes are the whole population, so the variance divides by
+//! n. If a good hash places n keys on N equal nodes, each node's count is binomial with mean n/N and variance n/N·(1 −
+//! 1/N), which gives a CV of √((N − 1)/n).
 
 use super::placement;
 
-/// The coefficient of variation of loads, in millionths; each load is taken relative to its node's weight, so nodes
-/// that share in proportion have 0. Nodes of weight 0 do not count; 0 where there is no load.
+/// Returns the CV of the loads in parts per million. Each load is divided by its node's weight, so proportional loads
+/// give 0. Ignores nodes of weight 0, and returns 0 if there is no load.
 pub fn cv_ppm(loads: &[u64], weights: &[u16]) -> u32 {
     let relative = || {
         let both = loads.iter().zip(weights).filter(|&(_, &weight)| weight > 0);
@@ -22,8 +22,8 @@ pub fn cv_ppm(loads: &[u64], weights: &[u16]) -> u32 {
     libm::round(variance.sqrt() / mean * 1e6) as u32
 }
 
-/// The same as is expected of `n_keys` keys hashed to `n_nodes` equal nodes: √((N − 1)/n), in millionths; the root of
-/// the mean square, which a single placement scatters around.
+/// Returns the expected CV of `n_keys` keys hashed to `n_nodes` equal nodes, √((N − 1)/n), in parts per million. This
+/// is a root mean square, around which single placements scatter.
 pub fn hashed_cv_ppm(n_keys: u32, n_nodes: u16) -> u32 {
     libm::round(placement::hash_cv(n_nodes.into(), n_keys) * 1e6) as u32
 }

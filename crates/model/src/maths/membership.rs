@@ -1,23 +1,23 @@
-//! How long a silent node is waited for, and how often a healthy one is accused, in closed form.
+//! Closed forms for failure detectors: suspicion timeouts, false-positive rates and φ-accrual thresholds.
 //!
-//! The times of SWIM are those of HashiCorp's memberlist (`util.go` and `suspicion.go`): a suspicion lasts longer in a
-//! larger cluster, and much longer while nobody confirms it. φ is that of Hayashibara and others (2004).
+//! SWIM's timeouts follow HashiCorp's memberlist (`util.go` and `suspicion.go`): a suspicion lasts longer in a larger
+//! cluster, and much longer while it is unconfirmed. φ is that of Hayashibara and others (2004).
 
 use super::probability::Chance;
 use crate::tick::Tick;
 
-/// How much longer a suspicion lasts that nobody confirms.
+/// Ratio of an unconfirmed suspicion's timeout to the minimum timeout.
 const ALONE: u64 = 6;
 
-/// How long a suspicion lasts at least: `patience` × max(1, log₁₀ n) intervals, for a cluster of `n` nodes.
+/// Returns the minimum suspicion timeout in a cluster of `n` nodes: `multiplier` × max(1, log₁₀ n) probe intervals.
 pub fn shortest_suspicion(patience: u8, n: u32, interval: Tick) -> Tick {
     let scale = libm::log10(f64::from(n.max(10)));
-    // In thousandths, as memberlist has it.
+    // Rounded to thousandths, as in memberlist.
     Tick(u64::from(patience) * interval.0 * (libm::round(scale * 1_000.0) as u64) / 1_000)
 }
 
-/// How long it lasts once `n_confirmed` of the `n_wanted` confirmations are there: from six times `shortest` down to
-/// that, on a logarithmic scale.
+/// Returns the suspicion timeout after `n_confirmed` of `n_wanted` confirmations. It falls logarithmically from six
+/// times `shortest` to `shortest`.
 pub fn suspicion(shortest: Tick, n_confirmed: u8, n_wanted: u8) -> Tick {
     if n_confirmed >= n_wanted {
         return shortest;
@@ -27,42 +27,44 @@ pub fn suspicion(shortest: Tick, n_confirmed: u8, n_wanted: u8) -> Tick {
     Tick(shortest.0 + (longer * (1.0 - share)) as u64)
 }
 
-/// (1 − (1 − p)²)·(1 − (1 − p)⁴)ᵏ: the chance that a healthy node is accused by one probe, if each message is lost with
-/// the chance p = `loss.up`. There are a question and its answer, and through each of the k helpers two of both.
+/// Returns the probability that one probe suspects a healthy node if each message is lost with probability p =
+/// `loss.up`: (1 − (1 − p)²)·(1 − (1 − p)⁴)ᵏ. The direct ping takes two messages, and each of the k indirect pings
+/// takes four.
 pub fn accused(loss: Chance, n_helpers: u8) -> Chance {
     let fails = |n_messages: f64| -libm::expm1(n_messages * libm::log1p(-loss.up));
     Chance::from_up(fails(2.0) * libm::pow(fails(4.0), f64::from(n_helpers)))
 }
 
-/// The mean time between two such accusations in a cluster of `n` nodes that each probe one other in every interval, in
-/// seconds; infinite where nothing is lost.
+/// Returns the mean seconds between false positives in a cluster of `n` nodes that each send one probe per interval.
+/// Infinite if no messages are lost.
 pub fn between_accusations(accused: Chance, n: u32, interval: Tick) -> f64 {
     interval.0 as f64 / Tick::SECOND.0 as f64 / (f64::from(n) * accused.up)
 }
 
-/// 1/(1 − (1 − 1/(n−1))ⁿ⁻¹): the mean number of rounds until somebody asks a crashed node, if each of the others asks
-/// one node in a round, drawn at random (Das, Gupta and Motivala 2002). It grows to e/(e − 1).
+/// Returns the mean number of rounds until a crashed node is first probed, if every other node probes one random node
+/// per round: 1/(1 − (1 − 1/(n−1))ⁿ⁻¹) (Das, Gupta and Motivala 2002). It approaches e/(e − 1).
 pub fn rounds_until_asked(n: u32) -> f64 {
     let others = f64::from(n.max(2) - 1);
     1.0 / (1.0 - libm::pow(1.0 - 1.0 / others, others))
 }
 
-/// What an accrual detector takes the times between heartbeats for.
+/// Distribution that a φ-accrual detector assumes for the intervals between heartbeats.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Intervals {
-    /// Near their mean, with the deviation that was seen and at least 0.1 s, as Akka does.
+    /// Normal, with the observed standard deviation but at least 0.1 s, as in Akka.
     Normal,
-    /// Anything, short ones more often than long ones, as Cassandra does.
+    /// Exponential, as in Cassandra.
     Exponential,
 }
 
-/// How much of a deviation, or of a mean, a silence lasts until it has the chance 10⁻ᵠ, in millionths.
+/// Returns the quantile with tail probability 10⁻ᵠ, in millionths of a standard deviation (normal) or of the mean
+/// (exponential).
 pub fn surprise(phi: u8, intervals: Intervals) -> u64 {
     let log = f64::from(phi) * core::f64::consts::LN_10;
     let times = match intervals {
         Intervals::Exponential => log,
         Intervals::Normal => {
-            // The tail of the normal distribution falls all the way, so halving finds the place.
+            // The tail probability is monotonic, so use bisection.
             let (mut low, mut high) = (0.0, 20.0);
             for _ in 0..50 {
                 let middle = (low + high) / 2.0;
@@ -75,11 +77,11 @@ pub fn surprise(phi: u8, intervals: Intervals) -> u64 {
     (times * 1e6) as u64
 }
 
-/// The least deviation that a detector assumes.
+/// Lower bound on the standard deviation that a detector assumes.
 const DEVIATION_MIN: Tick = Tick(100_000);
 
-/// After which silence φ is reached, by its [`surprise`], where `n` intervals had this sum and this sum of squares, in
-/// milliseconds. At least one interval.
+/// Returns the time without a heartbeat after which φ reaches its threshold, given the threshold's [`phi_quantile`] and
+/// the count (at least 1), sum and sum of squares of the observed intervals in milliseconds.
 pub fn silence(surprise: u64, intervals: Intervals, (n, sum, squares): (u64, u64, u64)) -> Tick {
     let mean = sum as f64 / n as f64;
     let times = surprise as f64 / 1e6;
@@ -127,11 +129,11 @@ mod tests {
 
     #[test]
     fn the_same_phi_means_another_silence_by_what_is_assumed() {
-        // Ten beats, each a second after the last one.
+        // Ten heartbeats, one second apart.
         let seen = (10, 10_000, 10_000_000);
         let after = |intervals| silence(surprise(8, intervals), intervals, seen).0 / 10_000;
         assert_eq!([Intervals::Normal, Intervals::Exponential].map(after), [156, 1_842]);
-        // φ = 1 is one time in ten: the published quantile of the normal distribution.
+        // φ = 1 is a tail probability of 0.1; compare with the published normal quantile.
         assert_eq!(surprise(1, Intervals::Normal) / 100, 12_815);
     }
 }

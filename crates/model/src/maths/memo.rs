@@ -1,17 +1,16 @@
-//! What is known already: a number for each key of three.
+//! Memo table for the BDD: a hash map from three `u32`s to a `u32`.
 //!
-//! A hash table with open addressing and linear probing (Knuth, volume 3, section 6.4). Nothing asks for its order, so
-//! no result depends on the hash; it is smaller and quicker than a tree for each kind of key.
+//! It uses open addressing with linear probing (Knuth, volume 3, section 6.4). It cannot be iterated, so no result
+//! depends on the hash. It is faster, and compiles to less code, than a `BTreeMap` for each key type.
 
 use crate::prng::Fnv1a;
 
-/// What a number is known for.
 pub(super) type Key = [u32; 3];
 
-/// A number for each key that was given one.
+/// A hash map from [`Key`] to `u32`.
 #[derive(Clone, Debug)]
 pub(super) struct Memo {
-    /// A power of two of them, at least a quarter free.
+    /// The length is a power of two, and at least a quarter of the slots are free.
     slots: Vec<Option<(Key, u32)>>,
     len: usize,
 }
@@ -21,7 +20,6 @@ impl Memo {
         Memo { slots: vec![None; 16], len: 0 }
     }
 
-    /// How many keys have a number.
     pub fn len(&self) -> usize {
         self.len
     }
@@ -47,7 +45,7 @@ impl Memo {
         }
     }
 
-    /// Where the key stands, or the free slot where it would.
+    /// Returns the slot that holds `key`, or the free slot where it belongs.
     fn slot(&self, key: Key) -> usize {
         let mut hash = Fnv1a::default();
         key.iter().for_each(|&part| hash.word(part.into()));

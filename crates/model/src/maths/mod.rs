@@ -1,7 +1,7 @@
-//! The only home of floats: probabilities, availability in closed form, and the seeded simulation of outages.
+//! Probability, statistics and closed-form models. This is the only module of the crate that uses floats.
 //!
-//! Everything is computed with the four operations and `sqrt`, which are exactly rounded everywhere, and with `libm`
-//! for the rest, so that native code and WebAssembly agree in every bit.
+//! It uses only the four basic operations and `sqrt`, which are correctly rounded on every platform, and `libm` for the
+//! rest, so native code and WebAssembly give bit-identical results.
 
 pub mod availability;
 pub mod bdd;

@@ -1,14 +1,14 @@
-//! Reliable or available: how often something fails, and for how long.
+//! Reliability versus availability: MTBF, MTTR and outage frequency.
 //!
-//! Availability says what share of the time something is up; it does not say whether a year's downtime comes as one
-//! long outage or as many short ones. With a mean time up (MTBF) and a mean time to repair (MTTR), A = MTBF / (MTBF +
-//! MTTR), and the reliability R(t) = e^(−t/MTBF) is the chance to run for a time t without a failure, if failures come
-//! at a constant rate.
+//! Availability is the share of time that something is up; it does not say whether the downtime is one long outage or
+//! many short ones. With mean time between failures (MTBF) and mean time to repair (MTTR), A = MTBF / (MTBF + MTTR). At
+//! a constant failure rate, the reliability R(t) = e^(−t/MTBF) is the probability of running for a time t without a
+//! failure.
 
 use super::probability::Chance;
 use crate::tick::Tick;
 
-/// How long something runs and how long a repair takes, on average.
+/// Mean time between failures and mean time to repair.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MeanTimes {
     /// Mean time up, from a repair to the next failure.
@@ -20,7 +20,8 @@ pub struct MeanTimes {
 #[deprecated(note = "now `MeanTimes`")]
 pub type Rhythm = MeanTimes;
 
-/// R(t) = e^(−t/MTBF): the chance of no failure within `t`, at a constant failure rate; `up` is the reliability.
+/// Returns the reliability R(t) = e^(−t/MTBF) as `up`: the probability of no failure within `t` at a constant failure
+/// rate.
 pub fn reliability(mtbf: Tick, t: Tick) -> Chance {
     if mtbf == Tick::ZERO {
         return if t == Tick::ZERO { Chance::UP } else { Chance::DOWN };
@@ -29,12 +30,12 @@ pub fn reliability(mtbf: Tick, t: Tick) -> Chance {
     Chance { up: libm::exp(-x), down: -libm::expm1(-x) }
 }
 
-/// Outages in a mean year of 8765.82 h: a year over MTBF + MTTR.
+/// Returns the outages in a mean year of 8765.82 h: one year divided by MTBF + MTTR.
 pub fn outages_per_year(times: MeanTimes) -> f64 {
     Tick::YEAR.0 as f64 / (times.mtbf + times.mttr).0.max(1) as f64
 }
 
-/// The mean times of an availability at so many outages a year: many short or few long ones. None at 0 outages.
+/// Returns the MTBF and MTTR that give an availability with this many outages a year, or `None` for zero outages.
 pub fn same_availability(chance: Chance, outages_per_year: f64) -> Option<MeanTimes> {
     if outages_per_year.is_nan() || outages_per_year <= 0.0 {
         return None;
@@ -44,7 +45,7 @@ pub fn same_availability(chance: Chance, outages_per_year: f64) -> Option<MeanTi
     Some(MeanTimes { mtbf: part(chance.up), mttr: part(chance.down) })
 }
 
-/// The mean times of an availability at a mean time to repair: MTBF = MTTR·A/U. None where it never fails.
+/// Returns the mean times that give an availability at this MTTR (MTBF = MTTR·A/U), or `None` if it never fails.
 pub fn at_repair_time(chance: Chance, mttr: Tick) -> Option<MeanTimes> {
     (chance.down > 0.0).then(|| {
         let mtbf = mttr.0 as f64 * (chance.up / chance.down);

@@ -1,17 +1,17 @@
-//! Simulated years: each component runs and fails and is repaired by itself, and the system is up as its structure
-//! says.
+//! Monte Carlo simulation of a block diagram's outages over independent years.
 //!
-//! Every instance is an alternating renewal process: up for an exponential time of mean MTBF, down for one of mean
-//! MTTR, where MTBF = MTTR·A/U so that its availability is the one given. A common cause is a process of its own that
-//! takes its whole group down (the β-factor model of [`CommonCause`]). Each year is a fresh sample that starts in the
-//! steady state (down with probability U; the exponential forgets how long already), so that the yearly downtimes are
-//! independent and unbiased.
+//! Every instance is an alternating renewal process: up for an exponential time with mean MTBF, then down for one with
+//! mean MTTR, where MTBF = MTTR·A/U gives the specified availability. A common cause is a separate process that fails
+//! its whole group (the β-factor model of [`CommonCause`]). Each year starts afresh in the steady state (down with
+//! probability U; the exponential is memoryless), so the yearly downtimes are independent and unbiased.
 //!
-//! Each process has a random stream of its own, named by the instance's id, so another component, or another value of
-//! another component, changes nothing about this one's outages. Times are whole microseconds; the trace of integers is
-//! what the fingerprint is taken from.
+//! The confidence interval is Student's t over the years. If the system never went down, the result is the bound −ln
+//! 0.05 / years on the outage rate instead of an empty interval (see [`Interval`]).
 //!
-//! Left out: ageing (rates are constant), repair crews that are busy elsewhere, and failures that only a use discovers.
+//! Each process has its own RNG stream, named by the instance's id, so adding or changing another component does not
+//! affect its outages. Times are whole microseconds, and the fingerprint is a hash of this integer trace.
+//!
+//! Not modelled: ageing (rates are constant), limited repair crews, and latent failures that only use reveals.
 
 use std::fmt;
 
@@ -24,71 +24,71 @@ use crate::block_diagram::{Diagram, Instance, Structure};
 use crate::prng::{self, Fnv1a, Stream};
 use crate::tick::Tick;
 
-/// The greatest number of simulated years.
+/// Maximum number of simulated years.
 pub const YEARS_MAX: u32 = 400;
-/// The greatest number of failures and repairs to expect in all years; sets how many years there are.
+/// Budget for the expected failures and repairs over all years; it limits the number of years.
 pub const EVENTS_MAX: u32 = 100_000;
-/// The greatest number of bars kept in a row of the picture.
+/// Maximum number of outage intervals stored per timeline.
 pub const BARS_MAX: usize = 400;
 
-/// What a simulation depends on, besides the diagram.
+/// Inputs of a simulation, besides the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Settings {
     /// The seed of all random streams.
     pub seed: u64,
-    /// At most so many years, from 1 to [`YEARS_MAX`]; taken as the nearest within.
+    /// Maximum number of years, clamped to between 1 and [`YEARS_MAX`].
     pub years_max: u32,
-    /// Mean time to repair of a component that gives none.
+    /// Mean time to repair for components that specify none.
     pub default_mttr: Tick,
-    /// The common cause.
+    /// The β-factor for common-cause failures.
     pub common_cause: CommonCause,
 }
 
-/// Simulated years of a system.
+/// Result of an outage simulation.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Simulation {
     /// The system's downtime in each year.
     pub downtimes: Vec<Tick>,
-    /// The system's outages in all years, with those under way when a year began.
+    /// System outages in all years, including those in progress at the start of a year.
     pub n_outages: u64,
-    /// Those of them that began within a year, for the rate.
+    /// System outages that began during a year; used for the outage rate.
     pub n_outages_begun: u64,
-    /// The system's first year.
+    /// The system's outages in the first year.
     pub system: Bars,
-    /// Each instance's first year, in the order of [`Diagram::instances`], struck by its common cause too.
+    /// Each instance's outages in the first year, including common-cause ones, in the order of [`Diagram::instances`].
     pub instances: Vec<Bars>,
     /// The mean availability's 95 % confidence interval.
     pub interval: Interval,
     fingerprint: u64,
 }
 
-/// When something was down in the first year.
+/// Outages of the system or of one instance during the first year.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Bars {
     /// The instance's id; empty for the system.
     pub id: String,
-    /// From when to when, in order and apart; the first [`BARS_MAX`].
+    /// The first [`BARS_MAX`] outage intervals, sorted and disjoint.
     pub down: Vec<(Tick, Tick)>,
-    /// How long in all, the bars not kept included.
+    /// Total downtime, including outages beyond the stored ones.
     pub down_total: Tick,
-    /// How many times, the bars not kept included.
+    /// Number of outages, including those beyond the stored ones.
     pub n_outages: u64,
 }
 
-/// Why a simulation cannot be.
+/// Error from [`simulate`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SimulateError {
     /// A year has more than [`EVENTS_MAX`] failures and repairs.
     TooManyEvents {
         /// The instance that fails most often.
         id: String,
-        /// How often a year it does.
+        /// Its failures per year.
         failures_per_year: u64,
     },
 }
 
 impl Settings {
-    /// The lab's defaults: at most [`YEARS_MAX`] years, an hour to repair, no common cause.
+    /// Creates the lab's defaults: at most [`YEARS_MAX`] years, an hour to repair, and no common cause.
     pub fn new(seed: u64) -> Settings {
         Settings { seed, years_max: YEARS_MAX, default_mttr: Tick::HOUR, common_cause: CommonCause::NONE }
     }
@@ -96,10 +96,10 @@ impl Settings {
 
 /// Simulates as many independent years as the limits allow.
 ///
-/// The same diagram and settings give the same simulation everywhere.
+/// The result is deterministic and the same on every platform.
 ///
 /// # Errors
-/// If even one year has too many failures; names the component.
+/// Fails if even one year would have too many failures. The error names the component.
 pub fn simulate(diagram: &Diagram, settings: &Settings) -> Result<Simulation, SimulateError> {
     let structure = diagram.structure();
     let processes = Processes::new(diagram, &structure, settings.common_cause);
@@ -120,41 +120,41 @@ pub fn simulate(diagram: &Diagram, settings: &Settings) -> Result<Simulation, Si
 }
 
 impl Simulation {
-    /// How many years were simulated.
+    /// Returns the number of simulated years.
     pub fn n_years(&self) -> u32 {
         self.downtimes.len() as u32
     }
 
-    /// The mean availability over all years.
+    /// Returns the mean availability over all years.
     pub fn mean(&self) -> Chance {
         let down: u128 = self.downtimes.iter().map(|down| u128::from(down.0)).sum();
         let all = u128::from(Tick::YEAR.0) * self.downtimes.len() as u128;
         Chance::from_parts(all - down, down)
     }
 
-    /// The system's outages a year, on average.
+    /// Returns the mean number of system outages per year.
     pub fn outages_per_year(&self) -> f64 {
         self.n_outages_begun as f64 / f64::from(self.n_years().max(1))
     }
 
-    /// Whether so few outages were seen that the interval is a rough one.
+    /// Returns whether there were too few outages for the confidence interval to be accurate.
     pub fn is_rough(&self) -> bool {
         self.n_outages < N_OUTAGES_ROUGH
     }
 
-    /// The hash of the trace: of every year's failures and repairs in order and its downtime, in whole microseconds.
+    /// Returns a hash of the trace: every year's failures, repairs and downtime, in whole microseconds.
     pub fn fingerprint(&self) -> u64 {
         self.fingerprint
     }
 
-    /// The first 35 bits of the fingerprint in seven characters of Crockford's base 32, in lower case.
+    /// Returns the first 35 bits of the fingerprint as seven lower-case characters of Crockford's base 32.
     pub fn fingerprint_text(&self) -> String {
         prng::short_name(self.fingerprint)
     }
 }
 
 impl Bars {
-    /// How many outages have no bar.
+    /// Returns the number of outages whose intervals were not stored.
     pub fn n_not_kept(&self) -> u64 {
         self.n_outages - self.down.len() as u64
     }
@@ -171,7 +171,7 @@ impl Bars {
     }
 }
 
-/// How many years keep the expected events within the limit.
+/// Returns how many years fit into the event budget.
 fn years(processes: &Processes, settings: &Settings) -> Result<u32, SimulateError> {
     let rate = |process: &Process| process.failures_per_year(settings.default_mttr);
     let events_per_year: f64 = processes.all.iter().map(|process| 2.0 * rate(process)).sum();
@@ -184,7 +184,7 @@ fn years(processes: &Processes, settings: &Settings) -> Result<u32, SimulateErro
     Ok((affordable as u32).min(settings.years_max).clamp(1, YEARS_MAX))
 }
 
-/// A failure or repair, packed to be sorted quickly: the tick, then eight bits for which process.
+/// A failure or repair, packed for fast comparison: the tick in the high bits and the process index in the low eight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Event(u64);
 
@@ -203,7 +203,7 @@ impl Event {
     }
 }
 
-/// Draws one process's failures and repairs.
+/// Generator of one process's failures and repairs.
 struct Source {
     stream: Stream,
     chance: Chance,
@@ -225,18 +225,18 @@ impl Source {
         }
     }
 
-    /// A draw from (0, 1].
+    /// Samples uniformly from (0, 1].
     fn uniform(&mut self) -> f64 {
         prng::uniform_53(&mut self.stream) as f64 / (1u64 << 53) as f64
     }
 
-    /// An exponential time in whole microseconds, at least 1 and cut off beyond a year.
+    /// Samples an exponential time in whole microseconds, clamped to between 1 and a year.
     fn exponential(&mut self, mean: f64) -> u64 {
         let time = libm::round(-mean * libm::log(self.uniform()));
         (time as u64).clamp(1, Tick::YEAR.0)
     }
 
-    /// Adds a year's events; tells whether it starts up.
+    /// Appends one year's events. Returns whether the process is up at the start of the year.
     fn year(&mut self, process: usize, events: &mut Vec<Event>) -> bool {
         if self.chance.down <= 0.0 || self.chance.up <= 0.0 {
             return self.chance.down <= 0.0;
@@ -254,16 +254,16 @@ impl Source {
     }
 }
 
-/// Everyone's year.
+/// The events of all processes in one year.
 #[derive(Default)]
 struct Year {
-    /// Which processes start up.
+    /// Whether each process is up at the start of the year.
     starts_up: Vec<bool>,
-    /// The events: each process's in order, and all of them once they are merged.
+    /// One sorted run per process; fully sorted after `merge`.
     events: Vec<Event>,
-    /// Where each process's events end, before they are merged.
+    /// End index of each process's run, before merging.
     ends: Vec<usize>,
-    /// Room to merge into.
+    /// Scratch buffer for merging.
     merged: Vec<Event>,
 }
 
@@ -278,13 +278,13 @@ impl Year {
         }
     }
 
-    /// One process's events, before they are merged.
+    /// Returns one process's events. Valid only before merging.
     fn events_of(&self, process: usize) -> &[Event] {
         let start = process.checked_sub(1).map_or(0, |before| self.ends[before]);
         &self.events[start..self.ends[process]]
     }
 
-    /// Puts all events in order, by merging neighbouring runs until there is one: they come in order from each process.
+    /// Sorts all events by a bottom-up merge of the per-process runs.
     fn merge(&mut self) {
         let mut ends = self.ends.clone();
         while ends.len() > 1 {
@@ -302,11 +302,11 @@ impl Year {
     }
 }
 
-/// Adds two runs of events to a list, in order.
+/// Merges two sorted runs, appending to `into`.
 fn merge(left: &[Event], right: &[Event], into: &mut Vec<Event>) {
     let (mut i, mut j) = (0, 0);
     while i < left.len() && j < right.len() {
-        // Without a branch, as nobody can predict which comes first.
+        // Branchless, because the comparison is unpredictable.
         let is_left = left[i] < right[j];
         into.push(if is_left { left[i] } else { right[j] });
         i += usize::from(is_left);
@@ -316,12 +316,12 @@ fn merge(left: &[Event], right: &[Event], into: &mut Vec<Event>) {
     into.extend_from_slice(&right[j..]);
 }
 
-/// The structure as a network of counters: an event touches only what changes, not the whole tree.
+/// The structure as a network of k-of-n counters, so that an event updates only the nodes it affects.
 ///
-/// A node is up while at least `k` of those that feed it are. The first nodes are the processes.
+/// A node is up while at least `k` of its inputs are. The first nodes are the processes.
 struct Wiring {
     nodes: Vec<Counter>,
-    /// The nodes that each node feeds; once for each place at which it stands.
+    /// The nodes that each node is an input of, once per occurrence.
     feeds: Vec<Vec<u32>>,
     root: usize,
 }
@@ -339,7 +339,7 @@ impl Counter {
 }
 
 impl Wiring {
-    /// With everything up.
+    /// Creates the network with everything up.
     fn new(structure: &Structure, processes: &Processes) -> Wiring {
         let nodes = vec![Counter { k: 1, n_up: 1 }; processes.all.len()];
         let mut wiring = Wiring { feeds: vec![Vec::new(); nodes.len()], nodes, root: 0 };
@@ -372,7 +372,7 @@ impl Wiring {
         node
     }
 
-    /// Turns a node and passes it on; the recursion is as deep as the diagram.
+    /// Propagates a node's state change to its parents. Recursion is bounded by the diagram's depth.
     fn turn(&self, counters: &mut [Counter], node: usize, goes_up: bool) {
         for &fed in &self.feeds[node] {
             let counter = &mut counters[fed as usize];
@@ -390,7 +390,7 @@ impl Wiring {
     }
 }
 
-/// Gathers a year's outages of something that is looked at whenever it may have changed.
+/// Builds a year's outage timeline from state observations.
 struct Watch {
     bars: Bars,
     down_since: Option<u64>,
@@ -419,12 +419,12 @@ impl Watch {
     }
 }
 
-/// Whether another event follows within the same microsecond: what happens in one counts as one.
+/// Returns whether the next event has the same tick. Simultaneous events count as one change.
 fn is_followed(events: &[Event], i: usize) -> bool {
     events.get(i + 1).is_some_and(|next| next.tick() == events[i].tick())
 }
 
-/// What gathers up over the years.
+/// Totals accumulated over the simulated years.
 #[derive(Default)]
 struct OutageRun {
     downtimes: Vec<Tick>,
@@ -436,7 +436,7 @@ struct OutageRun {
 }
 
 impl OutageRun {
-    /// Plays one year's events.
+    /// Processes one year's events.
     fn play(&mut self, wiring: &Wiring, year: &Year) {
         let mut counters = wiring.nodes.clone();
         let downs = year.starts_up.iter().enumerate().filter(|(_, up)| !**up);
@@ -475,7 +475,7 @@ impl OutageRun {
     }
 }
 
-/// Each instance's bars for a year: down while its own process is, or its common cause.
+/// Returns each instance's timeline for a year. An instance is down while its own or its common-cause process is.
 fn rows(structure: &Structure, processes: &Processes, year: &Year) -> Vec<Bars> {
     let mut events = Vec::new();
     let row = |(i, instance): (usize, &Instance)| {

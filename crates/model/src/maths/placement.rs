@@ -1,17 +1,17 @@
-//! How even a scheme of placement is and how much it moves: in closed form, and sampled over seeds.
+//! Load balance and data movement of partitioning schemes, in closed form and sampled over seeds.
 //!
-//! With N nodes of which each has V tokens on a ring, shares are distributed as the gaps between NV random points: a
-//! node's share is Beta(V, (N−1)V), so the coefficient of variation of loads is √((N−1)/(NV+1)), and with V = 1 the
-//! largest share is H_N/N in the mean, where H_N = 1 + 1/2 + … + 1/N (David and Nagaraja, Order Statistics, 6.4). Where
-//! every one of n keys goes to a node by chance alone, that coefficient is √((N−1)/n), the multinomial one. On a ring
-//! both add up: CV² = (N−1)/(NV+1)·(1 − 1/n) + (N−1)/n.
+//! On a consistent-hashing ring with N nodes of V tokens each, a node's share is Beta(V, (N−1)V), the sum of V gaps
+//! between NV random points. The coefficient of variation (CV) of the loads is therefore √((N−1)/(NV+1)). With V = 1
+//! the expected largest share is H_N/N, where H_N = 1 + 1/2 + … + 1/N (David and Nagaraja, Order Statistics, 6.4). If
+//! each of n keys goes to a uniformly random node, the CV is the multinomial √((N−1)/n). On a ring both effects
+//! combine: CV² = (N−1)/(NV+1)·(1 − 1/n) + (N−1)/n.
 //!
-//! These are roots of mean squares. The mean of the coefficients of many clusters is below it, because a root bends
-//! down (Jensen): with N = 10 and V = 1 .868 against .905. Both are given.
+//! These are root mean squares. The mean CV over many clusters is lower, by Jensen's inequality: 0.868 against 0.905
+//! for N = 10 and V = 1. Both are reported.
 //!
-//! Of what a change moves, these are expectations over tokens or hashes: a node that joins takes its fair share, and
-//! one that goes leaves its own (Karger and others, 1997). Hash mod N is exact by the Chinese remainder theorem: of two
-//! lists of a and b slots, of which lcm(a, b) remainders are equally frequent.
+//! The shares of moved keys are expectations over tokens or hashes: a joining node takes its fair share, and a leaving
+//! node gives up its own (Karger and others, 1997). For hash mod N the share is exact by the Chinese remainder theorem,
+//! since for lists of a and b slots all remainders modulo lcm(a, b) are equally frequent.
 
 use crate::job::Job;
 use crate::maths::confidence::Mean;
@@ -19,41 +19,41 @@ use crate::placement::rebalance::{Change, Fault, Plan, Scheme, Setup, plan};
 use crate::placement::ring::Node;
 use crate::prng::{Fnv1a, short_name};
 
-/// As many seeds as a sample has by default.
+/// Default number of seeds in a sample.
 pub const N_SEEDS: u32 = 40;
-/// The keys of one of the sample's clusters, at most.
+/// Maximum number of keys in each sampled cluster.
 const SAMPLE_KEYS: u32 = 10_000;
 
-/// What a formula says of a scheme and a change, where there is one.
+/// Closed-form results for a scheme and a cluster change; `None` where there is no formula.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Closed {
     /// The expected share of keys that move.
     pub moved: Option<f64>,
-    /// The root of the expected squared coefficient of variation of the loads before the change.
+    /// Root mean square of the CV of the loads before the change.
     pub cv_before: Option<f64>,
-    /// The same after it.
+    /// Root mean square of the CV of the loads after the change.
     pub cv_after: Option<f64>,
 }
 
-/// What so many clusters that differ by their seed alone come to.
+/// Statistics over clusters that differ only in their seed.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Sampled {
     /// The share of keys that move.
     pub moved: Mean,
-    /// The coefficient of variation of the loads before the change, in the mean.
+    /// Mean CV of the loads before the change.
     pub cv_before: Mean,
-    /// The root of its mean square, to be compared with [`Closed::cv_before`]: value, and ends of the interval.
+    /// Root mean square of that CV, comparable with [`ClosedForm::cv_before`]: the value and the ends of its interval.
     pub cv_before_rms: (f64, f64, f64),
-    /// After the change.
+    /// Mean CV of the loads after the change.
     pub cv_after: Mean,
-    /// After the change; see [`Sampled::cv_before_rms`].
+    /// Like [`PlacementSample::cv_before_rms`], after the change.
     pub cv_after_rms: (f64, f64, f64),
-    /// How many keys each cluster had.
+    /// Number of keys in each cluster.
     pub n_keys: u32,
 }
 
 impl Sampled {
-    /// A short name for all of its numbers.
+    /// Returns a short hash of all statistics.
     pub fn fingerprint(&self) -> String {
         let mut hash = Fnv1a::default();
         for mean in [self.moved, self.cv_before, self.cv_after] {
@@ -67,26 +67,26 @@ impl Sampled {
     }
 }
 
-/// √((N−1)/(NV+1)): the coefficient of variation of the shares of `n` nodes with `v` tokens each.
+/// Returns √((N−1)/(NV+1)): the CV of the ring shares of `n` nodes with `v` tokens each.
 pub fn ring_cv(n: u32, v: u32) -> f64 {
     let (n, v) = (f64::from(n.max(1)), f64::from(v));
     ((n - 1.0) / (n * v + 1.0)).sqrt()
 }
 
-/// √((N−1)/n): the coefficient of variation of the loads of `n_nodes` among which `n_keys` fall evenly by chance.
+/// Returns √((N−1)/n): the CV of the loads if `n_keys` are placed uniformly at random on `n_nodes`.
 pub fn hash_cv(n_nodes: u32, n_keys: u32) -> f64 {
     ((f64::from(n_nodes.max(1)) - 1.0) / f64::from(n_keys.max(1))).sqrt()
 }
 
-/// H_N/N: the expected share of the most loaded of `n` nodes with one token each.
+/// Returns H_N/N: the expected largest share among `n` nodes with one token each.
 pub fn ring_max_share(n: u32) -> f64 {
     (1..=n).rev().map(|i| 1.0 / f64::from(i)).sum::<f64>() / f64::from(n.max(1))
 }
 
-/// The share of keys whose node by hash mod N is another when a list of slots becomes another: exact.
+/// Returns the exact share of keys that hash mod N moves when the slot list changes from `before` to `after`.
 ///
-/// Of lcm(a, b) equally frequent remainders, slot i of `before` meets slot j of `after` in one if i and j leave the
-/// same remainder when divided by gcd(a, b), and in none otherwise.
+/// Among the lcm(a, b) equally frequent remainders, exactly one maps to slot i of `before` and slot j of `after` if i ≡
+/// j modulo gcd(a, b), and none otherwise.
 pub fn mod_moved(before: &[u16], after: &[u16]) -> f64 {
     let gcd = gcd(before.len(), after.len());
     let same = |(i, node): (usize, &u16)| (i % gcd..after.len()).step_by(gcd).filter(|j| after[*j] == *node).count();
@@ -98,12 +98,12 @@ fn gcd(a: usize, b: usize) -> usize {
     if b == 0 { a.max(1) } else { gcd(b, a % b) }
 }
 
-/// ⌊S/(N+1)⌋/S: the share of a fixed number of shards that one more node of equal weight takes.
+/// Returns ⌊S/(N+1)⌋/S: the share of a fixed number of shards that a new node of equal weight takes.
 pub fn fixed_moved(shards: u32, n_before: u32) -> f64 {
     f64::from(shards / (n_before + 1)) / f64::from(shards.max(1))
 }
 
-/// The formulae for a change of a cluster with `n_keys` keys, from these nodes to those.
+/// Evaluates the formulae for a cluster with `n_keys` keys that changes from the nodes `before` to `after`.
 pub fn closed(scheme: Scheme, before: &[Node], after: &[Node], change: Change, n_keys: u32) -> Closed {
     let moved = match change {
         Change::Grow { .. } | Change::Shrink { .. } => (!matches!(scheme, Scheme::Dynamic { .. })).then_some(0.0),
@@ -141,7 +141,7 @@ fn closed_cv(scheme: Scheme, nodes: &[Node], n_keys: u32) -> Option<f64> {
             let shares = ring_cv(n, u32::from(vnodes) * nodes.first().map_or(1, |node| u32::from(node.weight)));
             Some((shares * shares * (1.0 - 1.0 / keys) + chance * chance).sqrt())
         }
-        // Shares are ⌊S/N⌋ or one more, so that S mod N nodes have one shard more than the others.
+        // Each node has ⌊S/N⌋ shards, and S mod N nodes have one more.
         Scheme::Fixed { shards } => {
             let (fair, rest) = (f64::from(shards) / f64::from(n), f64::from(shards % n) / f64::from(n));
             let shares = (rest * (1.0 - rest)).sqrt() / fair;
@@ -151,22 +151,22 @@ fn closed_cv(scheme: Scheme, nodes: &[Node], n_keys: u32) -> Option<f64> {
     }
 }
 
-/// Samples a setup's first change over seeds: each time with other tokens and with other keys.
+/// Job that samples a setup's first change over many seeds, each with different tokens and keys.
 #[derive(Clone, Debug)]
 pub struct Sampling {
     setup: Setup,
     plan: Plan,
     n_seeds: u32,
-    /// Moved, CV before and CV after, in millionths, for each seed so far.
+    /// Per seed so far: the share moved, the CV before and the CV after, in parts per million.
     found: Vec<[u32; 3]>,
 }
 
 impl Sampling {
-    /// Samples over so many seeds, at least 2. Without a change, nothing moves.
+    /// Creates a job over `n_seeds` seeds, at least 2. If the setup has no change, nothing moves.
     pub fn new(setup: &Setup, n_seeds: u32) -> Result<Sampling, Fault> {
         let changes = setup.changes.iter().copied().take(1).collect();
         let n_keys = setup.n_keys.min(SAMPLE_KEYS);
-        // A sample of the keys stands for all of them, so each weighs more.
+        // The sampled keys represent all keys, so scale up their size.
         let key_bytes = u64::from(setup.key_bytes) * u64::from(setup.n_keys) / u64::from(n_keys.max(1));
         let setup = Setup { changes, n_keys, key_bytes: key_bytes.min(u32::MAX.into()) as u32, ..setup.clone() };
         Ok(Sampling { plan: plan(&setup)?, setup, n_seeds: n_seeds.max(2), found: Vec::new() })
@@ -186,7 +186,7 @@ impl Job for Sampling {
         }
         self.setup.seed = self.setup.seed.wrapping_add(1);
         self.setup.first_key = self.setup.first_key.wrapping_add(self.setup.n_keys) % 50_000_000;
-        // It was possible with the first seed, and the seed has no say in that.
+        // Cannot fail: planning succeeded for the first seed, and its validity does not depend on the seed.
         self.plan = plan(&self.setup).ok()?;
         None
     }
@@ -237,7 +237,7 @@ mod tests {
         close(hash_cv(10, 900), 0.1);
     }
 
-    /// The paper's own lines, with floats.
+    /// The paper's floating-point algorithm.
     fn slot_by_floats(mut key: u64, n: u32) -> u32 {
         let (mut slot, mut next) = (-1.0, 0.0);
         while next < f64::from(n) {
@@ -257,7 +257,7 @@ mod tests {
         }
     }
 
-    /// Within twice the half of a 95 % interval: with fixed seeds it holds or it does not, and for ever.
+    /// Asserts agreement within twice the half-width of the 95 % interval. Seeds are fixed, so this cannot be flaky.
     fn agrees(mean: f64, half: f64, expect: f64, label: &str) {
         assert!((mean - expect).abs() <= 2.0 * half, "{label}: {mean} ± {half} against {expect}");
     }
@@ -325,7 +325,7 @@ mod tests {
 
     #[test]
     fn mean_coefficients_are_those_of_the_published_figures() {
-        // Computed apart from this, of shares; the loads of 10,000 keys have their own noise besides.
+        // Computed independently for ring shares; the loads of 10,000 keys add sampling noise.
         for (vnodes, expect) in [(1, 0.868), (100, 0.092)] {
             let setup = Setup { scheme: Scheme::Ring { vnodes }, n_keys: 10_000, ..Setup::default() };
             let sampled = job::run(Sampling::new(&setup, 400).expect("a plan"));

@@ -1,18 +1,18 @@
-//! Probabilities that stay exact near 0 and near 1: both the chance to be up and the chance to be down are kept.
+//! Probabilities that keep full precision near 0 and near 1, by storing both p and 1 − p.
 //!
-//! In `f64` the number nearest to 1 is 1 − 1.1·10⁻¹⁶, so an availability beyond fifteen nines, and the digits that
-//! matter well before that, cannot be had from the availability alone. A [`Chance`] carries A and U = 1 − A side by
-//! side; every operation computes each from sums and products of positive terms, so neither ever comes from subtracting
-//! near-equals.
+//! The `f64` closest below 1 is 1 − 1.1·10⁻¹⁶, so an availability alone cannot represent more than fifteen nines, and
+//! loses significant digits well before that. A [`Probability`] stores both A and U = 1 − A. Every operation computes
+//! each from sums and products of positive terms, which avoids catastrophic cancellation.
 //!
-//! Series: A = ΠAᵢ. Parallel: U = ΠUᵢ. k of n, alike: A = Σᵢ₌ₖⁿ C(n,i) Aⁱ Uⁿ⁻ⁱ; unlike members by the same recurrence.
+//! Series: A = ΠAᵢ. Parallel: U = ΠUᵢ. k of n identical members: A = Σᵢ₌ₖⁿ C(n,i) Aⁱ Uⁿ⁻ⁱ; differing members use the
+//! same recurrence.
 
 use super::digits::four_digits;
 use crate::block_diagram::Spec;
 use crate::decimal::fixed;
 use crate::tick::{Period, Tick};
 
-/// The chance to be up and to be down at a moment; their sum is 1.
+/// A probability together with its complement, named after their use for availability. The two sum to 1.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Chance {
     /// The availability A, from 0 to 1.
@@ -27,19 +27,19 @@ impl Chance {
     /// Always down.
     pub const DOWN: Chance = Chance { up: 0.0, down: 1.0 };
 
-    /// From the chance to be up, clamped to 0..=1. Near 1 use [`Chance::from_down`].
+    /// Creates a probability from `up`, clamped to 0..=1. Near 1, use [`Probability::from_down`].
     pub fn from_up(up: f64) -> Chance {
         let up = up.clamp(0.0, 1.0);
         Chance { up, down: 1.0 - up }
     }
 
-    /// From the chance to be down, clamped to 0..=1.
+    /// Creates a probability from its complement `down`, clamped to 0..=1.
     pub fn from_down(down: f64) -> Chance {
         let down = down.clamp(0.0, 1.0);
         Chance { up: 1.0 - down, down }
     }
 
-    /// `up` parts up against `down` parts down, such as MTBF against MTTR: A = MTBF / (MTBF + MTTR). Both zero means
+    /// Creates a probability from the odds `up` : `down`, such as MTBF : MTTR. If both are zero, the result is always
     /// up.
     pub fn from_parts(up: u128, down: u128) -> Chance {
         match up.saturating_add(down) {
@@ -48,9 +48,9 @@ impl Chance {
         }
     }
 
-    /// The chance that a [`Spec`] states; the complement is taken in integers before anything is divided.
+    /// Returns the availability that a [`Spec`] states. The complement is computed in integers before any division.
     ///
-    /// A value out of its range, which no [`crate::diagram::Diagram`] holds, counts as the nearest within.
+    /// Values out of range, which no [`crate::block_diagram::Diagram`] contains, are clamped.
     pub fn of(spec: &Spec) -> Chance {
         match *spec {
             Spec::Percent { up, .. } => Chance::from_parts(up.digits().into(), up.complement(100).unwrap_or(0)),
@@ -67,27 +67,26 @@ impl Chance {
         }
     }
 
-    /// Up and down exchanged.
+    /// Returns the complement.
     pub fn inverted(self) -> Chance {
         Chance { up: self.down, down: self.up }
     }
 
-    /// The chance that all are up; up for none.
+    /// Returns the probability that all members are up; 1 if there are none.
     ///
-    /// U = U₁ + A₁·(U₂ + A₂·(…)): the first that is down decides.
+    /// U = U₁ + A₁·(U₂ + A₂·(…)), summing over which member is the first to be down.
     pub fn series(members: impl IntoIterator<Item = Chance>) -> Chance {
         members
             .into_iter()
             .fold(Chance::UP, |all, one| Chance { up: all.up * one.up, down: (all.down + all.up * one.down).min(1.0) })
     }
 
-    /// The chance that at least one is up; down for none.
+    /// Returns the probability that at least one member is up; 0 if there are none.
     pub fn parallel(members: impl IntoIterator<Item = Chance>) -> Chance {
         Chance::series(members.into_iter().map(Chance::inverted)).inverted()
     }
 
-    /// The chance that at least `k` of the members are up: `states[i]` is the chance that exactly i of those so far
-    /// are.
+    /// Returns the probability that at least `k` members are up, by dynamic programming over the number that are up.
     pub fn at_least(k: usize, members: &[Chance]) -> Chance {
         let mut states = vec![1.0];
         for one in members {
@@ -102,35 +101,35 @@ impl Chance {
         Chance { up: sum(&states[k..]), down: sum(&states[..k]) }
     }
 
-    /// −log₁₀ U, the number of nines: 3 for 99.9 %. Infinite where U is 0.
+    /// Returns the number of nines, −log₁₀ U: 3 for 99.9 %. Infinite if U is 0.
     pub fn nines(self) -> f64 {
         match self.down {
             down if down <= 0.0 => f64::INFINITY,
-            // log1p keeps the small numbers of nines of what is mostly down.
+            // log1p keeps precision when the availability is low.
             down if down > 0.5 => -libm::log1p(-self.up) / std::f64::consts::LN_10,
             down => -libm::log10(down),
         }
     }
 
-    /// The mean downtime in a period, to the microsecond; what is less than half of one shows as 0.
+    /// Returns the mean downtime in a period, rounded to the microsecond.
     pub fn downtime(self, period: Period) -> Tick {
         Tick(libm::round(period.length().0 as f64 * self.down) as u64)
     }
 
-    /// The availability in percent, without the sign, to four significant digits of the unavailability: `99.8001`.
+    /// Formats the availability in percent, without the sign, to four significant digits of the unavailability:
+    /// `99.8001`.
     ///
-    /// Where it is more down than up, four digits of the availability itself. The subtraction from 100 happens on
-    /// decimal digits. Beyond [`NINES_SHOWN_MAX`] nines the digits would fill the page, and the text is `100 −
-    /// 2.5×10⁻⁴⁰`.
+    /// Below 50 % it uses four significant digits of the availability itself. The subtraction from 100 is done in
+    /// decimal. Beyond [`NINES_SHOWN_MAX`] nines it switches to the form `100 − 2.5×10⁻⁴⁰`.
     pub fn percent(self) -> String {
         format_percent(self)
     }
 }
 
-/// The greatest number of nines that [`format_percent`] writes out.
+/// Maximum number of nines that [`format_percent`] writes out.
 pub const NINES_SHOWN_MAX: i32 = 24;
 
-/// See [`Chance::percent`].
+/// Formats an availability in percent; see [`Probability::percent`].
 pub fn format_percent(chance: Chance) -> String {
     if chance.down <= 0.0 {
         return "100".into();
@@ -144,8 +143,8 @@ pub fn format_percent(chance: Chance) -> String {
         let shown = scientific(digits, exponent + 2);
         return if is_mostly_up { format!("100 − {shown}") } else { shown };
     }
-    // digits · 10^(exponent − 3) of one is digits · 10^−places of a hundred. From the fifth place on, what stands
-    // between the point and the digits is all nines or all zeros.
+    // digits · 10^(exponent − 3) as a fraction is digits · 10^−places in percent. Beyond four places, the gap between
+    // the point and the digits is all nines or all zeros.
     let places = usize::try_from(1 - exponent).unwrap_or(0);
     let (between, last) = (places.saturating_sub(4), places.min(4));
     let unit = 10u64.pow(last as u32);
@@ -154,7 +153,7 @@ pub fn format_percent(chance: Chance) -> String {
     text.trim_end_matches('0').trim_end_matches('.').into()
 }
 
-/// `2.5×10⁻⁴⁰` for (2500, −40).
+/// Formats (2500, −40) as `2.5×10⁻⁴⁰`.
 fn scientific(digits: u64, exponent: i32) -> String {
     let raised: String = exponent.to_string().chars().map(superscript).collect();
     format!("{}×10{raised}", fixed(digits, 3))
@@ -170,7 +169,7 @@ mod tests {
     use super::*;
     use crate::prng;
 
-    /// The same text by way of the standard library's digits and a subtraction in 128 bits.
+    /// Reference implementation using the standard library's digits and 128-bit subtraction.
     fn reference(chance: Chance) -> String {
         let is_mostly_up = chance.down <= chance.up;
         let text = format!("{:.3e}", if is_mostly_up { chance.down } else { chance.up });

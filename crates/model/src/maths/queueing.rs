@@ -1,18 +1,19 @@
-//! How long requests take that wait for servers, in closed form, beside the mean of a simulation with its interval.
+//! Closed-form response times from queueing theory, and the confidence interval of a simulated mean.
 //!
-//! With load a = λS (in servers that it keeps busy) and c servers of a common queue:
+//! With offered load a = λS (in Erlangs) and c servers that share a queue:
 //!
-//! - M/M/c, random arrivals and exponential work (Erlang 1917): the chance to wait is Erlang's C, the mean response is
-//!   S·(1 + C/(c − a)), and P(T > t) = e^(−t/S) + C·(e^(−t/S) − e^(−(c − a)t/S))/(c − a − 1).
-//! - M/G/1, a single server and any work (Pollaczek 1930, Khinchine 1932): the mean response is
-//!   S·(1 + ρ(1 + c²)/(2(1 − ρ))), c² being the squared coefficient of variation of the work.
-//! - Requests that go to n queues by turns reach each of them as every nth arrival. With exponential work that is
-//!   GI/M/1 (Kendall 1953): a request waits with the chance σ that solves σ = (λ/(λ + (1 − σ)/S))ⁿ, and its response is
-//!   exponential with the mean S/(1 − σ).
+//! - M/M/c, Poisson arrivals and exponential service (Erlang 1917): the probability of waiting is Erlang's C, the mean
+//!   response time is S·(1 + C/(c − a)), and P(T > t) = e^(−t/S) + C·(e^(−t/S) − e^(−(c − a)t/S))/(c − a − 1).
+//! - M/G/1, one server and any service distribution (Pollaczek 1930, Khinchine 1932): the mean response time is
+//!   S·(1 + ρ(1 + c²)/(2(1 − ρ))), where c² is the squared coefficient of variation of the service time.
+//! - Round robin over n queues gives each queue every nth arrival. With exponential service this is GI/M/1 (Kendall
+//!   1953): a request waits with the probability σ that solves σ = (λ/(λ + (1 − σ)/S))ⁿ, and its response time is
+//!   exponential with mean S/(1 − σ).
 //!
-//! Little's law (1961) ties them to the number of requests present: λ times the mean response.
+//! By Little's law (1961), the mean number of requests in the system is λ times the mean response time.
 //!
-//! Left out: what has no exact formula. Approximations are good, and would be taken for the truth here.
+//! Where there is no exact formula, [`NoClosedForm`] says why. Approximations are deliberately not used, since students
+//! would take them for exact.
 
 use std::fmt;
 
@@ -21,14 +22,14 @@ use super::service_time::variation;
 use crate::queueing::{Paced, QueueOutcome, Rule, Setup, Work};
 use crate::tick::Tick;
 
-/// The mean response in services where each request looks at `choices` of very many queues and takes the shortest, and
-/// their servers are busy a share of the time below 1: Σ ρ^((dⁱ − d)/(d − 1)) over i = 1, 2 … (Mitzenmacher 1996). With
-/// a single choice it is 1/(1 − ρ).
+/// Returns the mean response time, in service times, for the power of d choices: each request joins the shortest of
+/// `choices` out of very many queues, at a utilisation `busy` below 1. It is Σ ρ^((dⁱ − d)/(d − 1)) over i = 1, 2 …
+/// (Mitzenmacher 1996), or 1/(1 − ρ) for a single choice.
 pub fn choices_response(busy: f64, choices: u32) -> f64 {
     if choices < 2 {
         return 1.0 / (1.0 - busy);
     }
-    // The next exponent is d times the last one, and d.
+    // Each exponent is d times the previous one, plus d.
     let (d, mut exponent, mut sum) = (f64::from(choices), 0.0, 0.0);
     loop {
         let term = libm::exp(exponent * libm::log(busy));
@@ -40,60 +41,61 @@ pub fn choices_response(busy: f64, choices: u32) -> f64 {
     }
 }
 
-/// What formulae say of a setup.
+/// Closed-form response time distribution of a setup.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Closed {
-    /// The queues by kind: which share of the requests goes there, and how long they take.
+    /// Each kind of queue, with the share of requests that it receives.
     parts: Vec<(f64, Queue)>,
-    /// Requests a microsecond.
+    /// Arrival rate per microsecond.
     rate: f64,
 }
 
 /// A queue with its servers; times in microseconds.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Queue {
-    /// M/M/c: the mean work, the chance to wait, and how many servers are free on average.
+    /// M/M/c: mean service time, probability of waiting, and mean number of idle servers.
     Erlang { service: f64, waits: f64, free: f64 },
-    /// GI/M/1: exponential responses.
+    /// GI/M/1, whose response time is exponential.
     Exponential { mean: f64, waits: f64 },
-    /// M/G/1, whose mean alone is simple.
+    /// M/G/1, for which only the mean has a simple formula.
     AnyWork { mean: f64, waits: f64 },
 }
 
-/// Why there is no formula.
+/// Reason why a setup has no closed form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unknown {
-    /// A queue gets more than its servers can do.
+    /// A queue is unstable: its load exceeds its servers' capacity.
     Grows,
-    /// Servers that differ share a queue.
+    /// Servers of different speeds share a queue.
     UnlikeServers,
-    /// Work that is not exponential, and several servers on a queue.
+    /// M/G/c: several servers per queue, with non-exponential service times.
     SeveralServers,
-    /// Work that is not exponential, and arrivals at a queue that are not random.
+    /// GI/G/1: round-robin arrivals, with non-exponential service times.
     ByTurns,
-    /// The queue depends on what is there.
+    /// Routing depends on the state of the queues.
     Informed,
 }
 
-/// Erlang's C: the chance to wait for one of `servers` that a load of `load` keeps busy, which is below their number.
+/// Erlang's C formula: the probability of waiting for one of `servers` at an offered `load`, which must be below their
+/// number.
 pub fn erlang_c(servers: u16, load: f64) -> f64 {
     let blocked = (1..=servers).fold(1.0, |blocked, n| load * blocked / (f64::from(n) + load * blocked));
     let busy = load / f64::from(servers);
     blocked / (1.0 - busy * (1.0 - blocked))
 }
 
-/// What the formulae say.
+/// Computes the closed form for a setup.
 ///
 /// # Errors
-/// Why they say nothing.
+/// Returns the reason if there is no exact formula.
 pub fn closed(setup: &Setup) -> Result<Closed, Unknown> {
     closed_paced(&Paced::from(*setup))
 }
 
-/// The same for requests that may come at a rate of their own.
+/// Like [`closed_form`], for a setup that may have an explicit arrival rate.
 ///
 /// # Errors
-/// Why the formulae say nothing.
+/// Returns the reason if there is no exact formula.
 pub fn closed_paced(paced: &Paced) -> Result<Closed, Unknown> {
     let setup = &paced.setup;
     if !paced.settles() {
@@ -115,15 +117,15 @@ pub fn closed_paced(paced: &Paced) -> Result<Closed, Unknown> {
     }
 }
 
-/// The same for random arrivals, random work and a common queue: `load` requests a second, each of which needs
-/// `service` on average. The servers must keep up.
+/// Computes the M/M/c closed form for `load` requests a second with mean service time `service`. The queue must be
+/// stable.
 pub fn response(servers: u16, load: f64, service: Tick) -> Closed {
     let (rate, service) = (load / Tick::SECOND.0 as f64, service.0 as f64);
     let (waits, free) = (erlang_c(servers, rate * service), f64::from(servers) - rate * service);
     Closed { parts: vec![(1.0, Queue::Erlang { service, waits, free })], rate }
 }
 
-/// A queue that gets its share of all requests, where a request needs `service`.
+/// Models one of the setup's queues, given the total arrival rate and its mean service time.
 fn queue(setup: &Setup, rate: f64, service: f64) -> Result<Queue, Unknown> {
     let load = rate / f64::from(setup.n_queues) * service;
     let is_by_turns = setup.n_queues > 1 && setup.rule == Rule::Turns;
@@ -145,7 +147,7 @@ fn queue(setup: &Setup, rate: f64, service: f64) -> Result<Queue, Unknown> {
     }
 }
 
-/// The root below 1 of σ = (1 + (1 − σ)/a)⁻ⁿ, where all requests together are a load of a.
+/// Solves σ = (1 + (1 − σ)/a)⁻ⁿ for the root below 1 by bisection, where a is the total offered load.
 fn waits_by_turns(n: f64, load: f64) -> f64 {
     let (mut low, mut high) = (0.0, 1.0);
     for _ in 0..60 {
@@ -170,13 +172,13 @@ impl Queue {
         }
     }
 
-    /// The share of requests that take longer.
+    /// Returns the share of requests that take longer than `us`.
     fn slower(self, us: f64) -> Option<f64> {
         match self {
             Queue::Erlang { service, waits, free } => {
                 let (t, more) = (us / service, free - 1.0);
                 let alone = libm::exp(-t);
-                // Near one the difference of the two exponentials is their slope.
+                // With about one idle server the quotient is 0/0, so use its limit.
                 let queued = if more.abs() < 1e-6 { t * alone } else { (alone - libm::exp(-free * t)) / more };
                 Some(alone + waits * queued)
             }
@@ -191,27 +193,27 @@ impl Closed {
         self.parts.iter().map(|(share, queue)| share * of(*queue)).sum()
     }
 
-    /// The mean response time in microseconds.
+    /// Returns the mean response time in microseconds.
     pub fn mean_us(&self) -> f64 {
         self.sum(Queue::mean)
     }
 
-    /// The share of requests that have to wait.
+    /// Returns the share of requests that have to wait.
     pub fn waits(&self) -> f64 {
         self.sum(Queue::waits)
     }
 
-    /// How many requests are there on average: Little's law.
+    /// Returns the mean number of requests in the system, by Little's law.
     pub fn present(&self) -> f64 {
         self.rate * self.mean_us()
     }
 
-    /// The share of requests that take longer; none where only the mean has a formula.
+    /// Returns the share of requests that take longer than `time`, or `None` if only the mean has a formula.
     pub fn slower(&self, time: Tick) -> Option<f64> {
         self.parts.iter().map(|(share, queue)| Some(share * queue.slower(time.0 as f64)?)).sum()
     }
 
-    /// The time that so many of a million requests stay below; none where only the mean has a formula.
+    /// Returns a quantile of the response time, given in parts per million, or `None` if only the mean has a formula.
     pub fn quantile(&self, ppm: u32) -> Option<Tick> {
         let wanted = f64::from(1_000_000 - ppm.min(999_999)) / 1e6;
         let (mut low, mut high) = (0, 1);
@@ -226,14 +228,15 @@ impl Closed {
     }
 }
 
-/// The mean response time of a run in microseconds, with the interval of its batches: requests behind each other wait
-/// together, so each of them alone says less than an independent one.
+/// Returns a run's mean response time in microseconds. The interval uses batch means, because the waiting times of
+/// consecutive requests are correlated.
 pub fn mean_response(outcome: &QueueOutcome) -> Option<Mean> {
     let mean = |batch: &crate::queueing::Batch| batch.total.0 as f64 / f64::from(batch.n.max(1));
     Mean::of(outcome.batches.iter().map(mean))
 }
 
-/// The quantile of one call, in millionths, that half of the pages exceed which need `n` calls: 2^(−1/n).
+/// Returns 2^(−1/n) in parts per million: the quantile of a single call's latency that equals the median of the slowest
+/// of `n` calls.
 pub fn median_of_slowest_ppm(n: u32) -> u32 {
     libm::round(libm::exp(-std::f64::consts::LN_2 / f64::from(n.max(1))) * 1e6) as u32
 }

@@ -1,49 +1,49 @@
-//! Quorums: a write waits for W of N replicas, a read for R of them.
+//! Quorum arithmetic: overlap, fault tolerance and availability when writes wait for W of N replicas and reads for R.
 //!
-//! If R + W > N, every R replicas and every W replicas have one in common, so a read meets the latest acknowledged
-//! write (Gifford 1979); on average nothing more is promised than what these counts say, and the simulator shows where
-//! it still disappoints. Waiting for k of N survives N − k crashes, and where each replica is up with the chance A by
-//! itself, k of N are up with Σᵢ₌ₖᴺ C(N,i) Aⁱ (1 − A)ᴺ⁻ⁱ.
+//! If R + W > N, every read quorum intersects every write quorum, so a read sees the latest acknowledged write (Gifford
+//! 1979). Overlap guarantees no more than that; the simulator shows the anomalies that remain. Waiting for k of N
+//! replicas tolerates N − k crashes. If each replica is independently up with probability A, at least k are up with
+//! probability Σᵢ₌ₖᴺ C(N,i) Aⁱ (1 − A)ᴺ⁻ⁱ.
 //!
-//! Left out: sloppy quorums, which count nodes that hold no copy; failures that come together (for those, see the
-//! common cause of [`super::availability`]).
+//! Not modelled: sloppy quorums, which count nodes outside the replica set, and correlated failures (for those, see the
+//! common cause in [`super::availability`]).
 
 use super::confidence::Share;
 use super::probability::Chance;
 use crate::prng::{self, Stream};
 
-/// The greatest number of replicas N.
+/// Maximum number of replicas N.
 pub const N_MAX: u8 = 9;
 
-/// How many replicas any `r` read and any `w` written of `n` share at least: R + W − N, or none.
+/// Returns the smallest intersection of a read and a write quorum: R + W − N, or 0.
 pub fn min_overlap(n: u8, r: u8, w: u8) -> u8 {
-    // Both are subsets, so neither has more than n.
+    // A quorum cannot be larger than n.
     r.min(n).saturating_sub(n - w.min(n))
 }
 
-/// Whether any `r` and any `w` of `n` have a replica in common: R + W > N.
+/// Returns whether every read quorum intersects every write quorum: R + W > N.
 pub fn is_overlapping(n: u8, r: u8, w: u8) -> bool {
     min_overlap(n, r, w) > 0
 }
 
-/// How many of `n` replicas may be down while `k` can still answer; reads survive so many with `k` = R, writes with
-/// `k` = W.
+/// Returns how many of `n` replicas can be down while a quorum of `k` remains. Use `k` = R for reads and `k` = W for
+/// writes.
 pub fn n_crashes_survived(n: u8, k: u8) -> u8 {
     n.saturating_sub(k)
 }
 
-/// The chance that at least `k` of `n` replicas are up, each by itself with the chance `node`.
+/// Returns the probability that at least `k` of `n` independent replicas are up, each with probability `node`.
 pub fn availability(n: u8, k: u8, node: Chance) -> Chance {
     Chance::at_least(k.into(), &vec![node; n.into()])
 }
 
-/// The same by looking `n_trials` times: how often at least `k` of `n` were up.
+/// Estimates [`availability`] from `n_trials` random trials.
 ///
-/// Each node has a stream of its own, so that the first nodes keep their luck when `n` grows.
+/// Each node has its own RNG stream, so existing nodes keep their samples when `n` grows.
 pub fn sampled_availability(n: u8, k: u8, node: Chance, n_trials: u32, seed: u64) -> Share {
     let mut streams: Vec<Stream> =
         (0..n).map(|i| prng::stream(seed, "quorum-availability", &format!("n{i}"))).collect();
-    // A draw is from 1 to 2^53, so at most this many of them mean down.
+    // Draws range from 1 to 2^53; those up to this threshold mean down.
     let down_max = (node.down * (1u64 << 53) as f64) as u64;
     let is_enough_up = |streams: &mut Vec<Stream>| {
         let n_up = streams.iter_mut().map(|stream| u32::from(prng::uniform_53(stream) > down_max)).sum::<u32>();
@@ -57,7 +57,7 @@ pub fn sampled_availability(n: u8, k: u8, node: Chance, n_trials: u32, seed: u64
 mod tests {
     use super::*;
 
-    /// The sets of `k` of `n` replicas, as bits.
+    /// Yields all subsets of `k` of `n` replicas as bit masks.
     fn sets(n: u8, k: u8) -> impl Iterator<Item = u32> {
         (0..1u32 << n).filter(move |set| set.count_ones() == u32::from(k))
     }
@@ -107,7 +107,7 @@ mod tests {
                 assert!(off <= 4.5 * error + 1e-3, "{k} of {n}: off by {off}");
             }
         }
-        // Two of 45 are expected to miss; the same nodes are in many of them, so they miss together.
+        // Two of the 45 intervals are expected to miss, but misses are correlated because the cases share nodes.
         assert!(n_missed <= 8, "{n_missed} of 45 intervals miss");
     }
 
@@ -123,7 +123,7 @@ mod tests {
         let sample = |n, k, seed| sampled_availability(n, k, Chance::from_up(0.9), 5000, seed).hits;
         assert_eq!(sample(5, 3, 1), sample(5, 3, 1));
         assert_ne!(sample(5, 3, 1), sample(5, 3, 2));
-        // With the same luck, one more replica and one fewer to wait for can only help.
+        // With common random numbers, one more replica or a smaller quorum can only help.
         for n in 1..N_MAX {
             for k in 1..n {
                 assert!(sample(n + 1, k, 1) >= sample(n, k, 1) && sample(n, k, 1) >= sample(n, k + 1, 1));

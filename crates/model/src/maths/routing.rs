@@ -1,8 +1,10 @@
-//! What request routing costs, in closed form; [`crate::placement::routing`] runs it.
+//! Closed forms for request routing: hop counts and stale routing tables. [`crate::placement::routing`] has the
+//! simulation.
 
 use crate::placement::routing::Route;
 
-/// Mean hops of a request while every table is right: with any node, all but one of `n_nodes` pass it on.
+/// Returns the mean hops per request while all routing tables are current. With [`Route::AnyNode`], all but one of the
+/// `n_nodes` forward the request.
 pub fn calm_hops(route: Route, n_nodes: u16) -> f64 {
     match route {
         Route::AnyNode => 2.0 - 1.0 / f64::from(n_nodes),
@@ -11,12 +13,12 @@ pub fn calm_hops(route: Route, n_nodes: u16) -> f64 {
     }
 }
 
-/// The share of a table's entries that are stale, where each of `n_shards` is as likely to move, `moves_per_min` of
-/// them do, each to any other of `n_nodes` nodes, and the table is read every `refresh_s` and not corrected in between.
+/// Returns the share of a routing table's entries that are stale. Each minute, `moves_per_min` random shards out of
+/// `n_shards` move to a random other node, and the table is refreshed only every `refresh_s`.
 ///
-/// A shard that moves at rate μ is elsewhere after a time a with the chance (1 − 1/N)(1 − e^(−μaN/(N − 1))), as it may
-/// have come back; a table is between 0 and T old, each age as likely. The mean over the ages, with x = μTN/(N − 1), is
-/// (1 − 1/N)(1 − (1 − e^(−x))/x).
+/// A shard that moves at rate μ is elsewhere after a time a with probability (1 − 1/N)(1 − e^(−μaN/(N − 1))), allowing
+/// for moves back. The table's age is uniform between 0 and T. Averaging over the age, with x = μTN/(N − 1), gives (1 −
+/// 1/N)(1 − (1 − e^(−x))/x).
 pub fn stale_share(moves_per_min: u16, n_shards: u16, refresh_s: u16, n_nodes: u16) -> f64 {
     let n_moves = f64::from(moves_per_min) / 60.0 / f64::from(n_shards) * f64::from(refresh_s);
     let n_nodes = f64::from(n_nodes);

@@ -1,32 +1,33 @@
-//! What requests need, and when they come: drawn by inversion, one word of luck each, rounded to whole numbers.
+//! Samplers for service times and inter-arrival times, by inverse transform with one random word per sample.
 
 use crate::prng::{Stream, uniform_53};
 use crate::queueing::Work;
 use crate::tick::Tick;
 
 const UNIT_53: f64 = (1u64 << 53) as f64;
-/// The share of short requests where work is uneven: p = (1 + √((c² − 1)/(c² + 1)))/2 for the squared coefficient of
-/// variation c² = 4, with means S/2p and S/2(1 − p), so that short and long requests make up half of the work each.
+/// Probability of the short branch of the hyperexponential distribution: p = (1 + √((c² − 1)/(c² + 1)))/2 for a squared
+/// coefficient of variation c² = 4. The branch means are S/2p and S/2(1 − p), so each branch contributes half of the
+/// work.
 const SHORT_SHARE: f64 = 0.887_298_334_620_741_7;
 
-/// An exponential number with that mean, in the same unit.
+/// Samples an exponential distribution, rounded to an integer in the unit of `mean`.
 pub(crate) fn exponential(mean: u64, stream: &mut Stream) -> u64 {
     from_uniform(mean as f64, uniform_53(stream) as f64 / UNIT_53)
 }
 
-/// The time until something that happens at random, so often on average; in the unit of the mean.
+/// Samples an exponential distribution without rounding, in the unit of `mean`.
 pub(crate) fn waited(mean: f64, stream: &mut Stream) -> f64 {
     -libm::log(uniform_53(stream) as f64 / UNIT_53) * mean
 }
 
-/// How long a server works on a request, at least a microsecond.
+/// Samples a service time of at least one microsecond.
 pub(crate) fn drawn(work: Work, mean: Tick, stream: &mut Stream) -> Tick {
     let u = uniform_53(stream) as f64 / UNIT_53;
     let mean_us = mean.0 as f64;
     let us = match work {
         Work::Even => mean.0,
         Work::Random => from_uniform(mean_us, u),
-        // Small words are long requests. What is left of the unit is as good as new.
+        // Small words select the long branch. Rescaled, each part of the interval is again uniform.
         Work::Uneven if u > 1.0 - SHORT_SHARE => {
             from_uniform(mean_us / (2.0 * SHORT_SHARE), (u - (1.0 - SHORT_SHARE)) / SHORT_SHARE)
         }
@@ -39,7 +40,7 @@ fn from_uniform(mean: f64, u: f64) -> u64 {
     (-libm::log(u) * mean + 0.5) as u64
 }
 
-/// The squared coefficient of variation.
+/// Returns the distribution's squared coefficient of variation.
 pub fn variation(work: Work) -> f64 {
     match work {
         Work::Even => 0.0,

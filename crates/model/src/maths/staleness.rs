@@ -1,48 +1,49 @@
-//! k-staleness: how likely a read of R replicas returns one of the last k versions, if quorums are drawn blindly.
+//! k-staleness: the probability that a read returns one of the last k versions, with randomly chosen quorums.
 //!
-//! Each write reaches W of N replicas and a read asks R of them, all drawn evenly and independently, and nothing
-//! spreads in between. One write is then missed with p = C(N−W, R) / C(N, R), the share of read quorums that lie among
-//! the replicas not written; the last k are all missed with pᵏ, so the read is within them with 1 − pᵏ (Bailis et al.,
-//! VLDB 2012, section 3.1, after the probabilistic quorums of Malkhi et al. 2001).
+//! Each write reaches W of N replicas and each read contacts R, all chosen uniformly and independently, with no
+//! propagation in between. A read then misses one write with probability p = C(N−W, R) / C(N, R), the share of read
+//! quorums that contain no written replica. It misses all of the last k with probability pᵏ, so it returns one of them
+//! with probability 1 − pᵏ (Bailis et al., VLDB 2012, section 3.1, after the probabilistic quorums of Malkhi et al.
+//! 2001).
 //!
-//! Left out: time. In Dynamo's style a write goes to all N and only waits for W, so that soon after it nearly every
-//! read is current; that is [`super::wars`]. This is the floor that remains if nothing spreads.
+//! Time is not modelled. A Dynamo-style write goes to all N replicas and only waits for W, so nearly every read is
+//! current soon afterwards; see [`super::wars`]. This module gives the lower bound that applies without any
+//! propagation.
 
 use super::confidence::Share;
 use super::probability::Chance;
 use crate::prng::{self, Stream};
 use rand_xoshiro::rand_core::Rng;
 
-/// The greatest number of versions to look back.
+/// Maximum number of versions to look back.
 pub const K_MAX: u8 = 20;
 
-/// C(n, k), the number of ways to choose `k` of `n`; none where `k` is above `n`. Exact for `n` up to 124.
+/// Returns the binomial coefficient C(n, k), which is 0 if `k` exceeds `n`. Exact for `n` up to 124.
 pub fn binomial(n: u8, k: u8) -> u128 {
     let mut ways = 1;
     for i in 0..u128::from(k) {
-        // Each step is C(n, i+1) = C(n, i)·(n − i)/(i + 1), without a rest.
+        // C(n, i+1) = C(n, i)·(n − i)/(i + 1), and the division is exact.
         ways = ways * u128::from(n).saturating_sub(i) / (i + 1);
     }
     ways
 }
 
-/// The chance, as `up`, that a read of `r` meets the last write to `w` of `n` replicas: 1 − C(N−W, R)/C(N, R).
+/// Returns, as `up`, the probability that a read quorum intersects the last write's quorum: 1 − C(N−W, R)/C(N, R).
 ///
-/// For 1 ≤ r, w ≤ n ≤ [`super::quorum::N_MAX`]; certain where the quorums overlap.
+/// Requires 1 ≤ r, w ≤ n ≤ [`super::quorum::N_MAX`]. The result is 1 if the quorums always overlap.
 pub fn is_current(n: u8, r: u8, w: u8) -> Chance {
     let (missing, all) = (binomial(n.saturating_sub(w), r), binomial(n, r));
     Chance::from_parts(all - missing, missing)
 }
 
-/// The chance, as `up`, that a read returns one of the last `k` versions: 1 − pᵏ; none for no version.
+/// Returns, as `up`, the probability that a read returns one of the last `k` versions: 1 − pᵏ, which is 0 for `k` = 0.
 pub fn within_k(n: u8, r: u8, w: u8, k: u8) -> Chance {
     Chance::parallel(std::iter::repeat_n(is_current(n, r, w), k.into()))
 }
 
-/// The same by drawing quorums `n_trials` times: how often the read met one of the last `k` writes.
+/// Estimates [`within_k`] by sampling quorums `n_trials` times.
 ///
-/// `k` is taken as at most [`K_MAX`]. The read and each version back have streams of their own, so that looking back
-/// further only adds hits.
+/// `k` is capped at [`K_MAX`]. The read and each version have their own RNG streams, so a larger `k` only adds hits.
 pub fn sampled_within_k(n: u8, r: u8, w: u8, k: u8, n_trials: u32, seed: u64) -> Share {
     let mut reads = prng::stream(seed, "k-staleness", "read");
     let mut writes: Vec<Stream> =
@@ -50,20 +51,21 @@ pub fn sampled_within_k(n: u8, r: u8, w: u8, k: u8, n_trials: u32, seed: u64) ->
     let mut hits = 0;
     for _ in 0..n_trials {
         let read = quorum(n, r, &mut reads);
-        // All of them are drawn, so that trials do not shift each other's luck.
+        // Sample every write without short-circuiting, so that one trial's result does not shift the next one's random
+        // numbers.
         let written = writes.iter_mut().fold(0, |all, stream| all | quorum(n, w, stream));
         hits += u32::from(read & written != 0);
     }
     Share { hits, trials: n_trials }
 }
 
-/// `size` of `n` replicas as bits, every such set as likely as another (selection sampling: Knuth, volume 2, 3.4.2,
-/// algorithm S); takes `n` words.
+/// Samples a uniformly random subset of `size` of `n` replicas as a bit mask, consuming `n` words (selection sampling:
+/// Knuth, volume 2, 3.4.2, algorithm S).
 fn quorum(n: u8, size: u8, stream: &mut Stream) -> u32 {
     let mut set = 0;
     let mut wanted = u128::from(size);
     for left in (1..=n).rev() {
-        // From 0 to left − 1, even to one part in 2^56.
+        // Uniform from 0 to left − 1, with a bias below one part in 2^56.
         let draw = (u128::from(stream.next_u64()) * u128::from(left)) >> 64;
         if draw < wanted {
             set |= 1 << (left - 1);

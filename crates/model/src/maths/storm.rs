@@ -1,34 +1,34 @@
-//! When a retry storm ends, in closed form.
+//! Closed-form recovery time of a retry storm (a metastable failure).
 //!
-//! A service that does μ a second is asked λ times a second, each caller tries k times and waits T for an answer. An
-//! outage of length D leaves a queue. If the queue is longer than T, every answer comes too late, so everybody tries k
-//! times: the service gets λk a second. It comes back only if λk < μ, and only once the queue is shorter than T again
-//! (after Bronson and others, Metastable Failures in Distributed Systems, HotOS 2021, section 2.1).
+//! A service with capacity μ receives λ requests a second, and each client makes up to k attempts with timeout T. An
+//! outage of length D leaves a backlog. If the queueing delay exceeds T, every response is too late and every client
+//! makes all k attempts, so the load becomes λk. The service recovers only if λk < μ, and only once the delay is below
+//! T again (after Bronson and others, Metastable Failures in Distributed Systems, HotOS 2021, section 2.1).
 //!
-//! These are means of a steady flow. Near the edges chance decides, which the simulation beside them shows.
+//! This is a fluid model of means. Near its thresholds randomness decides the outcome, as the simulation shows.
 
 use super::estimates::{drain_time, in_flight};
 use crate::retry_storm::{Order, PAUSE, Pause, SAVED_FOR, Settings, Trouble};
 use crate::tick::Tick;
 
-/// What the formulae say of a run.
+/// Closed-form prediction of a run's outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Closed {
-    /// The outage is too short for a storm.
+    /// The outage is too short to cause a retry storm.
     Harmless,
-    /// The service is back so long after the outage.
+    /// The service recovers this long after the outage ends.
     Back(Tick),
-    /// It stays down for as long as people come.
+    /// The service never recovers while the load continues.
     Never,
 }
 
-/// T·μ/λ: the shortest outage that leaves a queue in which everybody gives up.
+/// Returns T·μ/λ: the shortest outage whose backlog makes every request time out.
 pub fn tipping_outage(settings: &Settings) -> Tick {
     let busy = settings.timeout.0 as f64 * f64::from(settings.capacity_per_s) / f64::from(settings.asked_per_s);
     Tick(libm::round(busy) as u64)
 }
 
-/// λk: the requests that the service gets in a second while all of them fail; λ(1 + b) with a retry budget of b.
+/// Returns the request rate while all requests fail: λk, or at most λ(1 + b) with a retry budget of b.
 pub fn load_in_storm(settings: &Settings) -> f64 {
     let retries = f64::from(settings.n_tries - 1).min(share_of_budget(settings));
     f64::from(settings.asked_per_s) * (1.0 + retries)
@@ -38,8 +38,9 @@ fn share_of_budget(settings: &Settings) -> f64 {
     settings.budget_percent.map_or(f64::INFINITY, |percent| f64::from(percent) / 100.0)
 }
 
-/// (B − μT)/(μ − λk), where B are the requests that came in the outage. None where something else than the queue
-/// decides: another order, a limit, a circuit breaker, another kind of trouble.
+/// Predicts the recovery time (B − μT)/(μ − λk), where B is the backlog from the outage. Returns `None` if the formula
+/// does not apply: with another queue discipline, a short queue limit, a circuit breaker, dropping of expired requests,
+/// another kind of incident, or permanent overload.
 pub fn closed(settings: &Settings) -> Option<Closed> {
     let Settings { asked_per_s, capacity_per_s, timeout, trouble_for, .. } = *settings;
     let patient = in_flight(capacity_per_s.into(), timeout);
@@ -60,8 +61,8 @@ pub fn closed(settings: &Settings) -> Option<Closed> {
     Some(back.map_or(Closed::Never, Closed::Back))
 }
 
-/// How long a run has to be to tell whether the service comes back: a minute after the trouble, and where the formula
-/// says when it is back, half as long again. In whole seconds.
+/// Returns a run length that shows whether the service recovers: a minute after the incident plus 1.5 times any
+/// predicted recovery time, rounded up to whole seconds.
 pub fn telling_end(settings: &Settings) -> Tick {
     let after = match closed(settings) {
         Some(Closed::Back(after)) => after + Tick(after.0 / 2),
@@ -71,7 +72,7 @@ pub fn telling_end(settings: &Settings) -> Tick {
     Tick(end.0.div_ceil(Tick::SECOND.0) * Tick::SECOND.0)
 }
 
-/// How many retries come before the outage is over.
+/// Returns the number of retries sent during the outage.
 fn retries_in_outage(settings: &Settings) -> f64 {
     let (mut after, mut retries) = (Tick::ZERO, 0.0);
     for nth in 1..settings.n_tries {
@@ -91,8 +92,8 @@ fn retries_in_outage(settings: &Settings) -> f64 {
     }
 }
 
-/// (1 − pⁿ)/((1 − p)·pⁿ): how many calls it takes on average until n fail in a row, if each fails with the chance p
-/// (Feller, An Introduction to Probability Theory I, XIII.7).
+/// Returns (1 − pⁿ)/((1 − p)·pⁿ): the mean number of calls until `n` consecutive failures, if each fails with
+/// probability p (Feller, An Introduction to Probability Theory I, XIII.7).
 pub fn calls_until_row(failing: f64, n: u32) -> f64 {
     let row = libm::pow(failing, f64::from(n));
     (1.0 - row) / ((1.0 - failing) * row)
@@ -108,10 +109,10 @@ mod tests {
     use crate::retry_storm::{Breaker, EventKind, Recovery, ServiceJob};
 
     const N_RUNS: u64 = 20;
-    /// Long enough for all that come back at all.
+    /// Long enough for every run that recovers at all.
     const LONG: Settings = Settings { end: Tick(320_000_000), ..Settings::DEFAULT };
 
-    /// How long after the outage each of so many runs was back, in seconds; those that were not are left out.
+    /// Returns the recovery times in seconds of `n_runs` seeds, omitting runs that do not recover.
     fn back_after(settings: &Settings, n_runs: u64) -> Vec<f64> {
         let runs = (0..n_runs).map(|seed| job::run(ServiceJob::new(&Settings { seed, ..*settings })).recovery);
         runs.filter_map(|recovery| match recovery {
@@ -122,8 +123,8 @@ mod tests {
         .collect()
     }
 
-    /// Bronson and others: 300 requests a second can be done, everybody tries twice, the outage lasts ten seconds. The
-    /// ranges are those of 20 runs of a simulation that was written apart from this one.
+    /// The example of Bronson and others: capacity 300 requests a second, two attempts, a ten-second outage. The ranges
+    /// come from 20 runs of an independent simulation.
     #[test]
     fn a_storm_ends_by_itself_only_below_half_the_capacity() {
         for (asked_per_s, range) in [(100, [14.0, 19.0]), (120, [25.0, 37.0]), (140, [91.0, 153.0])] {
@@ -145,7 +146,7 @@ mod tests {
         assert_eq!(closed(&Settings { asked_per_s: 149, ..LONG }).map(|closed| closed == Closed::Never), Some(false));
     }
 
-    /// The same example: 280 requests a second leave room for 20 retries, which is a budget of 7 %.
+    /// In the same example, 280 requests a second leave capacity for 20 retries, which is a budget of 7 %.
     #[test]
     fn a_storm_ends_if_there_is_room_for_the_retries() {
         for (percent, n_retries, ends) in [(5, 14.0, true), (7, 19.6, true), (8, 22.4, false), (10, 28.0, false)] {
@@ -155,7 +156,7 @@ mod tests {
         }
     }
 
-    /// Of 20 runs of that other simulation, 4, 17 and 20 stayed down.
+    /// Of 20 runs of the independent simulation, 4, 17 and 20 stayed down.
     #[test]
     fn an_outage_tips_the_service_once_its_queue_is_longer_than_anybody_waits() {
         assert_eq!(tipping_outage(&Settings::DEFAULT), Tick(1_071_429));
@@ -170,10 +171,10 @@ mod tests {
         }
     }
 
-    /// The same source: 1, 1, 3 and 10 s. Ours may be a second off, because it counts whole seconds in which more than
-    /// a tenth of the callers fail. With a short queue no second after the outage is that bad, and with the newest
-    /// request first one or two are. Polly's breaker opens 2.6 s into the outage; the server then needs four seconds
-    /// for what was sent before.
+    /// The independent simulation gives 1, 1, 3 and 10 s. Ours may differ by a second, because it counts whole seconds
+    /// in which more than a tenth of the clients fail. With a short queue no second after the outage is that bad; with
+    /// LIFO one or two are. Polly's breaker opens 2.6 s into the outage, and the server then needs four seconds for the
+    /// backlog.
     #[test]
     fn a_short_queue_a_breaker_or_forgetting_expired_work_brings_it_back() {
         let table = [
@@ -193,7 +194,7 @@ mod tests {
         assert!((22_300_000..22_900_000).contains(&opened.at.0), "{opened:?}");
     }
 
-    /// The same source: neither back-off nor a budget of 10 % helps, and with 5 % it takes 468 s.
+    /// In the independent simulation neither backoff nor a budget of 10 % helps, and a budget of 5 % takes 468 s.
     #[test]
     fn back_off_only_moves_the_retries_and_a_budget_has_to_fit_the_spare_capacity() {
         let jitter = Settings { pause: Pause::Jitter, ..LONG };
@@ -206,9 +207,9 @@ mod tests {
         assert!(mean.contains(closed.0 as f64 / 1e6), "{closed:?} against {mean:?}");
     }
 
-    /// Brooker (AWS Architecture Blog, 2015): full jitter takes less than half of the calls. The figures are those of a
-    /// simulation after his, written apart from this one: the writes of 100 clients, and the seconds until all are
-    /// done, each with its 95 % interval. Its seconds are rounded to a tenth.
+    /// Brooker (AWS Architecture Blog, 2015): full jitter needs less than half the calls. The figures come from an
+    /// independent simulation modelled on his: the writes of 100 clients and the seconds until all finish, each with
+    /// its 95 % interval. The seconds are rounded to a tenth.
     #[test]
     fn random_pauses_spare_a_crowd_more_than_half_of_its_writes() {
         const N_CROWDS: u64 = 400;

@@ -1,44 +1,42 @@
-//! What replicas add to throughput: reads are divided among them, writes are not.
+//! Throughput scaling with replicas: Amdahl's law and the universal scalability law.
 //!
-//! Each of n replicas carries out every write and its share of the reads. If a read and a write cost a replica the
-//! same, a share w of all operations are writes, and one replica alone manages one unit of operations a second, then n
-//! manage 1 / (w + (1 − w)/n): Amdahl's law (1967) with the writes as the part that cannot be divided. However many
-//! replicas there are, it stays below 1/w.
+//! Each of n replicas executes every write but only its share of the reads. If reads and writes cost the same and a
+//! share w of operations are writes, n replicas have 1 / (w + (1 − w)/n) times the throughput of one. This is Amdahl's
+//! law (1967) with the writes as the serial fraction, and it stays below 1/w for any n.
 //!
-//! Machines that also have to agree with each other lose more: with a share α of the work that one does at a time, and
-//! a cost β for each pair that has to agree, n of them do n / (1 + α(n − 1) + βn(n − 1)) times the work of one. That is
-//! the universal scalability law (Gunther 1993), and it has a highest point.
+//! Machines that must also coordinate scale worse. With a serial fraction α and a coherency cost β per pair, n machines
+//! have n / (1 + α(n − 1) + βn(n − 1)) times the throughput of one. This is the universal scalability law (Gunther
+//! 1993), which has a maximum.
 //!
-//! Left out: reads that are cheaper than writes, the cost of sending the log, and readers who wait.
+//! Not modelled: reads that are cheaper than writes, the cost of log shipping, and queueing.
 
 use crate::decimal::Decimal;
 
-/// A share from 0 to 100 percent as a number from 0 to 1.
+/// Converts a percentage to a fraction.
 fn share(percent: Decimal) -> f64 {
     percent.digits() as f64 / percent.unit() as f64 / 100.0
 }
 
-/// How many times what one replica manages `n` replicas do, `n` at least 1, where `writes` percent of all operations
-/// are writes.
+/// Returns the throughput of `n` replicas (at least 1) relative to one, if `writes` percent of operations are writes.
 pub fn speedup(n: u32, writes: Decimal) -> f64 {
     let writes = share(writes);
     1.0 / (writes + (1.0 - writes) / f64::from(n.max(1)))
 }
 
-/// What [`speedup`] stays below for any number of replicas; none where nothing is written.
+/// Returns the upper limit of [`speedup`], or `None` if there are no writes.
 pub fn speedup_limit(writes: Decimal) -> Option<f64> {
     let writes = share(writes);
     (writes > 0.0).then(|| 1.0 / writes)
 }
 
-/// How many times the work of one machine `n` do, `n` at least 1, where `serial` percent of all work is done by one at
-/// a time, and each pair of machines costs another `talk` percent to agree.
+/// Returns the throughput of `n` machines (at least 1) relative to one by the universal scalability law, with α =
+/// `serial` and β = `coherency` in percent.
 pub fn scaled(n: u32, serial: Decimal, talk: Decimal) -> f64 {
     let n = f64::from(n.max(1));
     n / (1.0 + share(serial) * (n - 1.0) + share(talk) * n * (n - 1.0))
 }
 
-/// The number of machines up to `max` that does most work by [`scaled`].
+/// Returns the number of machines, up to `max`, that maximises [`scaled`].
 pub fn best_number(serial: Decimal, talk: Decimal, max: u32) -> u32 {
     let work = |n: &u32| scaled(*n, serial, talk);
     (1..=max).reduce(|best, n| if work(&n) > work(&best) { n } else { best }).unwrap_or(1)
@@ -75,7 +73,7 @@ mod tests {
             assert!((work - expect).abs() < 0.006, "{n} machines: {work}");
         }
         assert_eq!(best_number(serial, talk, 1_000), 31);
-        // Without talking it is Amdahl's law, and more always help.
+        // Without a coherency cost this is Amdahl's law, and more machines always help.
         assert!((scaled(7, serial, Decimal::ZERO) - speedup(7, serial)).abs() < 1e-12);
         assert_eq!(best_number(serial, Decimal::ZERO, 1_000), 1_000);
     }

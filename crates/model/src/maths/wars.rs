@@ -1,24 +1,25 @@
-//! How soon after a write a read is current: the WARS model of Dynamo-style quorums, sampled.
+//! Probabilistically bounded staleness (PBS): Monte Carlo t-visibility in the WARS model of Dynamo-style quorums.
 //!
-//! One write and one read (Bailis et al., "Probabilistically Bounded Staleness for Practical Partial Quorums", VLDB
-//! 2012, section 4.1). Both go to all N replicas; for replica i they take Wᵢ there, Aᵢ back, Rᵢ there and Sᵢ back. The
-//! write is acknowledged at w, the W-th smallest of Wᵢ + Aᵢ; the read starts Δ later and takes the R replicas with the
-//! smallest Rᵢ + Sᵢ. It is consistent iff one of those was asked when the write had reached it: w + Δ + Rᵢ ≥ Wᵢ. (A
-//! reprint has ≤ there; the authors' code has what stands here.)
+//! A trial is one write and one read (Bailis et al., "Probabilistically Bounded Staleness for Practical Partial
+//! Quorums", VLDB 2012, section 4.1). Both go to all N replicas. For replica i the write takes Wᵢ, its acknowledgement
+//! Aᵢ, the read Rᵢ and its reply Sᵢ. The write is acknowledged at w, the W-th smallest Wᵢ + Aᵢ. The read starts Δ later
+//! and uses the R replicas with the smallest Rᵢ + Sᵢ. It is consistent iff the write reached one of those before the
+//! read did: w + Δ + Rᵢ ≥ Wᵢ. (A reprint of the paper has ≤ here; the authors' code has ≥.)
 //!
-//! So a trial has a threshold of its own, its *need*: the least of Wᵢ − w − Rᵢ over the replicas taken. It is
-//! consistent at every Δ from there on, and the share of needs up to Δ is the whole curve, from one set of samples,
-//! rising as it must. The Δ at which 99.9 % are consistent is a quantile of the needs. Sweeping Δ with fresh samples
-//! and stopping at the first share above 99.9 % would find it too early: that is the likely reason why the published
-//! values ([`published`]) are some percent below.
+//! Each trial therefore has a *threshold*: the minimum of Wᵢ − w − Rᵢ over the replicas used. It is consistent for
+//! every Δ from there on, so the CDF of the thresholds is the whole consistency curve. It comes from one set of samples
+//! and is monotonic by construction, and the Δ for 99.9 % consistency is one of its quantiles. Sweeping Δ with fresh
+//! samples and stopping at the first share above 99.9 % underestimates it, which probably explains why the
+//! [`published`] values are a few percent lower.
 //!
-//! Samples are drawn once per distribution and seed ([`Samples`]) and evaluated for every N, R and W ([`Evaluated`]):
-//! a slider compares settings on the same luck. Each replica has a stream of its own, so its luck stays when N grows.
+//! Samples are drawn once per latency distribution and seed ([`Samples`]) and re-evaluated for each N, R and W
+//! ([`Evaluated`]), so a slider compares settings on the same trials. Each replica has its own RNG stream and keeps its
+//! samples when N grows.
 //!
-//! What this promises, and what not: it speaks of a read after an acknowledged write (a regular register, not a
-//! linearizable one), in failure-free operation, with all legs independent. The coordinator is not itself a replica,
-//! and nothing else spreads the write: no read repair, no hints, no anti-entropy. For [`Latency::Wan`], replica 0 is in
-//! the coordinator's data centre and all others are not; [`Samples::consistent_anywhere`] lets the reader be elsewhere.
+//! The model covers a read after an acknowledged write (a regular register, not a linearizable one), without failures
+//! and with independent legs. The coordinator is not a replica, and there is no read repair, hinted handoff or
+//! anti-entropy. For [`Latency::Wan`], only replica 0 is in the coordinator's data centre;
+//! [`Samples::consistent_anywhere`] covers readers elsewhere.
 
 use super::confidence::Share;
 use super::latency::{Latency, Leg, REMOTE_MS};
@@ -26,16 +27,16 @@ use super::quorum::N_MAX;
 use crate::decimal::Decimal;
 use crate::prng::{self, Fnv1a, Stream};
 
-/// The greatest number of trials kept.
+/// Maximum number of stored trials.
 pub const TRIALS_MAX: u32 = 1_000_000;
 
 /// Draws per trial and replica: one for each leg.
 const N_LEGS: u32 = 4;
 
-/// So many trials of a replica are drawn before the next replica's turn, so that all are ready together.
+/// Trials sampled for one replica before moving to the next, so that all replicas progress together.
 const N_TURN: u32 = 2_000;
 
-/// The drawn legs of trials, kept to be evaluated again and again.
+/// Sampled leg latencies of many trials, stored for repeated evaluation.
 #[derive(Clone, Debug)]
 pub struct Samples {
     latency: Latency,
@@ -43,7 +44,7 @@ pub struct Samples {
     replicas: Vec<Replica>,
 }
 
-/// One replica's part in every trial.
+/// One replica's samples for all trials.
 #[derive(Clone, Debug)]
 struct Replica {
     is_remote: bool,
@@ -54,7 +55,7 @@ struct Replica {
 /// One replica's legs in one trial, in milliseconds.
 #[derive(Clone, Copy, Debug)]
 struct Legs {
-    /// W − R: so long after the write's start the read has to start for this replica to be asked in time.
+    /// W − R: how long after the write the read must start for this replica to have the new value.
     lead: Ordered,
     /// W + A.
     acknowledged: Ordered,
@@ -62,51 +63,50 @@ struct Legs {
     replied: Ordered,
 }
 
-/// A float in 32 bits as a whole number that is ordered as the float is: the smaller of two is found without a branch
-/// that luck would have to predict.
+/// An `f32` mapped to a `u32` with the same ordering, so that `min` and `max` need no unpredictable branch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Ordered(u32);
 
-/// All trials under one choice of N, R and W; at least one trial.
+/// Results of all trials (at least one) for one choice of N, R and W.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Evaluated {
     n_trials: u32,
-    /// The needs above 0.
+    /// The positive thresholds.
     late: Sorted,
     writes: Sorted,
     reads: Sorted,
 }
 
-/// A quantile in milliseconds, and where its 95 % confidence interval ends.
+/// A quantile in milliseconds, with its 95 % confidence interval.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Quantile {
     /// The sample's quantile.
     pub value_ms: f64,
     /// The lower end.
     pub low_ms: f64,
-    /// The upper end; infinite where there are too few trials for one.
+    /// The upper end; infinite if there are too few trials to bound it.
     pub high_ms: f64,
 }
 
-/// A point of the curve of consistency.
+/// A point on the consistency curve.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Point {
     /// Δ, from the acknowledgement of the write to the start of the read.
     pub t_ms: f64,
-    /// The trials consistent then.
+    /// The trials that are consistent at this Δ.
     pub consistent: Share,
 }
 
-/// What the paper prints for a setting.
+/// Results published in the paper for one configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Published {
-    /// The reads consistent at once, in percent.
+    /// Reads that are consistent at Δ = 0, in percent.
     pub consistent_at_0_percent: Decimal,
-    /// The Δ at which 99.9 % of them are, in milliseconds.
+    /// The Δ at which 99.9 % of reads are consistent, in milliseconds.
     pub t_999_ms: Decimal,
 }
 
-/// The values of Bailis et al. (VLDB 2012, section 5) for a setting, where we know them.
+/// Returns the values of Bailis et al. (VLDB 2012, section 5) for a configuration, if known.
 pub fn published(latency: Latency, n: u8, r: u8, w: u8) -> Option<Published> {
     let (percent, t_999_ms) = match (latency, n, r, w) {
         (Latency::LnkdSsd, 3, 1, 1) => (Decimal::new(974, 1)?, Decimal::new(185, 2)?),
@@ -117,21 +117,21 @@ pub fn published(latency: Latency, n: u8, r: u8, w: u8) -> Option<Published> {
 }
 
 impl Samples {
-    /// No samples yet; see [`Samples::grow`].
+    /// Creates an empty set of samples; see [`Samples::grow`].
     pub fn new(latency: Latency, seed: u64) -> Samples {
         Samples { latency, seed, replicas: Vec::new() }
     }
 
-    /// Whether these are the samples of a distribution and seed, or others are to be drawn.
+    /// Returns whether these samples belong to the given distribution and seed.
     pub fn is_of(&self, latency: Latency, seed: u64) -> bool {
         (self.latency, self.seed) == (latency, seed)
     }
 
-    /// Draws until the first `n_replicas` have `n_trials` each, or about `budget_draws` words are used up; true once
-    /// all is there.
+    /// Samples until the first `n_replicas` have `n_trials` each, or until about `budget_draws` random words are used.
+    /// Returns whether sampling is complete.
     ///
-    /// `n_replicas` is taken as 1 to [`N_MAX`], `n_trials` as at most [`TRIALS_MAX`]. However the budget cuts it, the
-    /// samples are the same in the end; a call always gets on by one trial at least.
+    /// `n_replicas` is clamped to between 1 and [`N_MAX`], and `n_trials` to [`TRIALS_MAX`]. The final samples do not
+    /// depend on the budget, and each call adds at least one trial.
     pub fn grow(&mut self, n_replicas: u8, n_trials: u32, budget_draws: u32) -> bool {
         let n = usize::from(n_replicas.clamp(1, N_MAX));
         let n_trials = n_trials.min(TRIALS_MAX);
@@ -156,15 +156,15 @@ impl Samples {
         false
     }
 
-    /// How many trials the first `n_replicas` all have.
+    /// Returns the number of trials that all of the first `n_replicas` have.
     pub fn n_trials(&self, n_replicas: u8) -> u32 {
         let of = |i: u8| self.replicas.get(usize::from(i)).map_or(0, |replica| replica.trials.len());
         (0..n_replicas.clamp(1, N_MAX)).map(of).min().unwrap_or(0) as u32
     }
 
-    /// Plays all trials that `n` replicas have, with quorums of `r` and `w`; none if there is no trial yet.
+    /// Evaluates all trials for `n` replicas with quorums `r` and `w`. Returns `None` if there are no trials yet.
     ///
-    /// `n` is taken as 1 to [`N_MAX`], `r` and `w` as 1 to `n`.
+    /// `n` is clamped to between 1 and [`N_MAX`], and `r` and `w` to between 1 and `n`.
     pub fn evaluate(&self, n: u8, r: u8, w: u8) -> Option<Evaluated> {
         let n_trials = self.n_trials(n) as usize;
         if n_trials == 0 {
@@ -194,10 +194,10 @@ impl Samples {
     }
 }
 
-// Readers elsewhere.
+// Readers in another data centre.
 impl Samples {
-    /// The same trials for a reader in another data centre than the writer: r1 is near it, and r0 and all others are
-    /// far. Nothing for a latency that knows no data centres, and where there is one replica only.
+    /// Evaluates the same trials for a reader in the data centre of r1, where r0 and all other replicas are remote.
+    /// Returns `None` unless the latency is [`Latency::Wan`] and there are at least two replicas.
     pub fn evaluate_apart(&self, n: u8, r: u8, w: u8) -> Option<Evaluated> {
         let mut apart = Samples { replicas: self.replicas.iter().take(n.into()).cloned().collect(), ..*self };
         let [writers, readers, ..] = &mut apart.replicas[..] else { return None };
@@ -209,8 +209,8 @@ impl Samples {
         apart.evaluate(n, r, w)
     }
 
-    /// The share of reads, as a number from 0 to 1, that are current `t_ms` after the write if the reader's data centre
-    /// is drawn by chance; `same` are the trials of a reader beside the writer.
+    /// Returns the share of reads (0 to 1) that are consistent `t_ms` after the write if the reader is in a random data
+    /// centre. `same` is the evaluation for a reader in the writer's data centre.
     pub fn consistent_anywhere(&self, same: &Evaluated, (n, r, w): (u8, u8, u8), t_ms: f64) -> Option<f64> {
         let apart = self.evaluate_apart(n, r, w)?;
         let [same, apart] = [same, &apart].map(|trials| trials.consistent_at(t_ms).value().up);
@@ -219,7 +219,7 @@ impl Samples {
 }
 
 impl Replica {
-    /// Puts the reader so much farther away, each way.
+    /// Adds `by_ms` to both legs of the read.
     fn move_reader(&mut self, by_ms: f32) {
         for legs in &mut self.trials {
             legs.lead = Ordered::of(legs.lead.ms() - by_ms);
@@ -235,10 +235,10 @@ impl Replica {
     }
 }
 
-/// One trial: its need, the write's latency and the read's, in milliseconds.
+/// Evaluates one trial, returning its threshold, write latency and read latency in milliseconds.
 ///
-/// Replicas that reply in the very same moment as the R-th are taken too. With a constant latency they differ in
-/// nothing; else it is a coincidence in the 24th bit, which no share of trials shows.
+/// Replicas that tie with the R-th reply are included. With a constant latency they are identical; otherwise a tie
+/// needs all 24 bits to match, which is too rare to affect the results.
 fn play(replicas: &[&[Legs]], trial: usize, r: usize, w: usize) -> (f32, Ordered, Ordered) {
     let mut acknowledged = Least::new(w);
     let mut replied = Least::new(r);
@@ -255,7 +255,7 @@ fn play(replicas: &[&[Legs]], trial: usize, r: usize, w: usize) -> (f32, Ordered
     (lead.ms() - write.ms(), write, read)
 }
 
-/// The k smallest seen, in order.
+/// The k smallest values seen so far, sorted.
 struct Least {
     k: usize,
     smallest: [Ordered; N_MAX as usize],
@@ -281,7 +281,7 @@ impl Ordered {
     const LEAST: Ordered = Ordered(0);
     const GREATEST: Ordered = Ordered(u32::MAX);
 
-    /// Negative floats count downwards from the middle, the others upwards.
+    /// Maps negative floats downwards from the middle of the range, and the others upwards.
     fn of(ms: f32) -> Ordered {
         let bits = ms.to_bits();
         Ordered(bits ^ ((bits as i32 >> 31) as u32 | 1 << 31))
@@ -294,32 +294,34 @@ impl Ordered {
 }
 
 impl Evaluated {
-    /// How many trials were played.
+    /// Returns the number of trials.
     pub fn n_trials(&self) -> u32 {
         self.n_trials
     }
 
-    /// How long a write waits for its W acknowledgements, at so many per mille of the writes: 500 is the median.
+    /// Returns a quantile of the time that a write waits for its W acknowledgements; `per_mille` = 500 is the median.
     pub fn write_ms(&self, per_mille: u16) -> Quantile {
         self.writes.quantile(self.n_trials, per_mille)
     }
 
-    /// How long a read waits for its R replies, at so many per mille of the reads.
+    /// Returns a quantile of the time that a read waits for its R replies.
     pub fn read_ms(&self, per_mille: u16) -> Quantile {
         self.reads.quantile(self.n_trials, per_mille)
     }
 
-    /// The trials in which a read `t_ms` after the acknowledgement of the write is consistent; before it, as at it.
+    /// Returns the trials in which a read `t_ms` after the write's acknowledgement is consistent. Negative times count
+    /// as 0.
     pub fn consistent_at(&self, t_ms: f64) -> Share {
         self.late.up_to(self.n_trials, t_ms.max(0.0))
     }
 
-    /// How long after a write so many per mille of the reads are consistent: 0 if they are at once.
+    /// Returns the t-visibility: the time after a write at which `per_mille` of the reads are consistent, which may be
+    /// 0.
     pub fn t_visible(&self, per_mille: u16) -> Quantile {
         self.late.quantile(self.n_trials, per_mille)
     }
 
-    /// The share of consistent reads at `n_points` moments (at least two), evenly from 0 to `t_max_ms`.
+    /// Returns the consistency curve at `n_points` (at least two) evenly spaced times from 0 to `t_max_ms`.
     pub fn curve(&self, t_max_ms: f64, n_points: u16) -> Vec<Point> {
         let last = n_points.max(2) - 1;
         let point = |i| {
@@ -329,7 +331,7 @@ impl Evaluated {
         (0..=last).map(point).collect()
     }
 
-    /// A hash of all trials' outcomes, equal wherever they are.
+    /// Returns a platform-independent hash of all trials' results.
     pub fn fingerprint(&self) -> u64 {
         let mut hash = Fnv1a::default();
         for Sorted(all) in [&self.late, &self.writes, &self.reads] {
@@ -340,18 +342,18 @@ impl Evaluated {
     }
 }
 
-/// Milliseconds in rising order; of the trials that are not there it is known that they took none.
+/// Durations in ascending order. Trials that are not stored count as zero.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Sorted(Vec<Ordered>);
 
-/// Bits that one pass of the sort goes by: three passes see all 32.
+/// Bits per pass of the radix sort; three passes cover all 32.
 const DIGIT_BITS: u32 = 11;
 const N_DIGITS: usize = 1 << DIGIT_BITS;
 
 impl Sorted {
-    /// Sorts by one digit after the other, the lowest first: several times faster than by comparing, and less code.
+    /// Sorts by LSD radix sort, which is several times faster than a comparison sort and compiles to less code.
     ///
-    /// What `spare` holds does not matter.
+    /// The initial contents of `scratch` do not matter.
     fn of(mut all: Vec<Ordered>, spare: &mut Vec<Ordered>) -> Sorted {
         spare.resize(all.len(), Ordered::LEAST);
         for shift in [0, DIGIT_BITS, 2 * DIGIT_BITS] {
@@ -374,21 +376,21 @@ impl Sorted {
         Sorted(all)
     }
 
-    /// How many of `n` trials took at most `limit_ms`, which is not below 0.
+    /// Counts how many of `n` trials took at most `limit_ms`, which must not be negative.
     fn up_to(&self, n: u32, limit_ms: f64) -> Share {
         let longer = self.0.len() - self.0.partition_point(|one| f64::from(one.ms()) <= limit_ms);
         Share { hits: n - longer as u32, trials: n }
     }
 
-    /// The least that so many per mille of `n` trials do not exceed, and its interval by order statistics.
+    /// Returns a quantile of `n` trials, with a confidence interval from order statistics.
     ///
-    /// How many of the trials are below the true quantile is binomial, with the mean nq and the variance nq(1 − q);
-    /// 1.96 deviations below and above, counted outwards, hold it with 95 % (normal approximation).
+    /// The number of trials below the true quantile is binomial with mean nq and variance nq(1 − q). By the normal
+    /// approximation, the ranks 1.96 standard deviations either side, rounded outwards, give a 95 % interval.
     fn quantile(&self, n: u32, per_mille: u16) -> Quantile {
         let per_mille = u32::from(per_mille.clamp(1, 1000));
         let (mean, q) = (f64::from(n) * f64::from(per_mille) / 1000.0, f64::from(per_mille) / 1000.0);
         let half = 1.96 * (mean * (1.0 - q)).sqrt();
-        // The trials in order count from 1.
+        // Ranks count from 1.
         let at = |place: f64| match (place.max(1.0) as usize).checked_sub(n as usize - self.0.len()) {
             None | Some(0) => 0.0,
             Some(place) => self.0.get(place - 1).map_or(f64::INFINITY, |one| f64::from(one.ms())),
@@ -427,13 +429,13 @@ mod tests {
         samples(latency, seed, n, n_trials).evaluate(n, r, w).expect("there are trials")
     }
 
-    /// Every choice of R and W for some N.
+    /// Yields every combination of R and W for `n` replicas.
     fn quorums(n: u8) -> impl Iterator<Item = (u8, u8)> {
         (1..=n).flat_map(move |r| (1..=n).map(move |w| (r, w)))
     }
 
-    /// What was computed apart from this project, from millions of trials: consistent at once in percent, and the
-    /// interval of the Δ at which 99.9 % are.
+    /// Computed independently from millions of trials: the percentage consistent at Δ = 0, and the Δ for 99.9 % with
+    /// its interval.
     const COMPUTED: [(Latency, f64, f64, [f64; 2]); 2] =
         [(Latency::LnkdSsd, 97.37, 1.963, [1.945, 1.985]), (Latency::LnkdDisk, 43.68, 52.3, [51.3, 53.3])];
 
@@ -498,7 +500,7 @@ mod tests {
         }
     }
 
-    /// How many reads are consistent `t` after the write, drawn and played word for word from the definition.
+    /// Counts the reads that are consistent `t` after the write, directly from the definition.
     fn consistent_by_definition(latency: Latency, seed: u64, (n, r, w): (u8, u8, u8), t: f64) -> usize {
         let mut streams: Vec<Stream> = (0..n).map(|i| prng::stream(seed, "wars", &format!("r{i}"))).collect();
         let mut is_consistent = || {
@@ -526,7 +528,7 @@ mod tests {
                 for t in [0.0, 0.5, 3.0, 20.0] {
                     let hits = result.consistent_at(t).hits as usize;
                     let defined = consistent_by_definition(latency, 5, quorum, t);
-                    // A need is rounded to 24 bits.
+                    // Thresholds are rounded to 24 bits.
                     assert!(defined.abs_diff(hits) <= 1, "{latency} {quorum:?} at {t}: {hits} against {defined}");
                 }
             }
@@ -535,7 +537,8 @@ mod tests {
 
     #[test]
     fn intervals_of_latencies_hold_the_quantiles_of_the_closed_form() {
-        // Two exponential legs of mean m take at most x with 1 − (1 + x/m)·e^(−x/m); the k-th of n does if k of n do.
+        // Two exponential legs of mean m sum to at most x with probability 1 − (1 + x/m)·e^(−x/m). The k-th fastest of
+        // n is at most x if at least k of the n are.
         let at_most = |ms: f64, n: u8, k: u8| {
             let x = ms / 5.0;
             let one = Chance::from_up(1.0 - (1.0 + x) * libm::exp(-x));
@@ -552,7 +555,7 @@ mod tests {
                 }
             }
         }
-        // 5 % of the 400 are expected to miss, and somewhat fewer as places are rounded outwards.
+        // 5 % of the 400 are expected to miss, or slightly fewer because ranks are rounded outwards.
         assert!((6..=30).contains(&n_missed), "{n_missed} of 400 intervals miss");
     }
 
@@ -611,7 +614,7 @@ mod tests {
 
     #[test]
     fn quantiles_count_the_trials_that_took_none() {
-        // 1 to 6,000, after 4,000 trials that took none.
+        // 4,000 implicit zeros, then 1 to 6,000.
         let late = Sorted::of((1..=6_000).rev().map(|i| Ordered::of(i as f32)).collect(), &mut Vec::new());
         let quantile = |per_mille| late.quantile(10_000, per_mille);
         assert_eq!(quantile(500), Quantile { value_ms: 1000.0, low_ms: 902.0, high_ms: 1099.0 });

@@ -1,14 +1,14 @@
-//! Zipf's law: the key of rank r is asked for in proportion to r^−s (Zipf 1949; Newman 2005, "Power laws, Pareto
+//! Zipf distribution: the key of rank r is requested in proportion to r^−s (Zipf 1949; Newman 2005, "Power laws, Pareto
 //! distributions and Zipf's law").
 //!
-//! With s = 0 all keys are alike, around 1 most measured accesses lie (Breslau and others 1999 found 0.64 to 0.83 for
-//! web pages), and from 2 on the first key alone takes most. Weights are whole numbers in units of 2^−32, so they add
-//! up to the same sum everywhere; what weighs less than half a unit weighs nothing.
+//! With s = 0 the distribution is uniform. Most measured workloads are near 1 (Breslau and others 1999 found 0.64 to
+//! 0.83 for web pages), and from 2 on the first key gets most requests. Weights are integers in units of 2^−32, so
+//! their sums are the same on every platform; weights below half a unit round to zero.
 
 /// The weight of rank 1.
 pub const WEIGHT_MAX: u32 = u32::MAX;
 
-/// The weight of a rank, from 1, under an exponent in hundredths.
+/// Returns the weight of a rank (from 1), for an exponent in hundredths.
 pub fn weight(rank: u32, exponent_hundredths: u16) -> u32 {
     let share = libm::pow(f64::from(rank.max(1)), -f64::from(exponent_hundredths) / 100.0);
     libm::round(share * f64::from(WEIGHT_MAX)) as u32

@@ -1,20 +1,20 @@
-//! How often each key is read and written on a day.
+//! Access distributions: how often each key is read and written in a day.
 //!
-//! A day has [`READS_A_DAY`] and [`WRITES_A_DAY`]: settings, shared out among the keys without loss. What a key gets is
-//! its exact share rounded so that all shares together are the day's total (each is off by less than one).
+//! The fixed totals [`READS_A_DAY`] and [`WRITES_A_DAY`] are distributed over the keys. The rounding error is carried
+//! forward, so each key's count is off by less than one and the counts add up exactly.
 //!
-//! - *Uniform*: all keys alike.
-//! - *Zipf*: the key of rank r in proportion to r^−s ([`crate::maths::zipf`]); which key has which rank is a seeded
-//!   choice, so hot keys lie anywhere.
-//! - *One celebrity*: so many per cent for one name, the rest for all others alike. A name is a key, or, where data
-//!   is appended, all keys with the same first part: all posts of one user (the busier the user, the likelier to be
-//!   chosen), or the readings of the latest moment.
+//! - *Uniform*: all keys equally.
+//! - *Zipf*: the key of rank r in proportion to r^−s ([`crate::maths::zipf`]). Ranks are a seeded permutation, so hot
+//!   keys can be anywhere.
+//! - *Celebrity*: a given percentage goes to one hot name, and the rest is uniform. The name is a single key or, for
+//!   append-only data, all keys with the same first part: one user's posts (busier users are more likely to be chosen),
+//!   or the readings of the latest timestamp.
 //!
-//! Writes are shared out like reads where records change (users, names, own keys). Where they are appended (posts,
-//! readings), writes make new keys, so they fall on the newest hundredth of the keys, all alike; a celebrity's posts
-//! are commented on, so there the celebrity's part of the writes falls on all of the celebrity's keys.
+//! For mutable records (users, names, imported keys), writes are distributed like reads. For append-only data (posts,
+//! readings), writes create new keys, so they fall uniformly on the newest 1 % of keys. A celebrity's posts attract
+//! comments, so the celebrity's share of the writes falls on all of them.
 //!
-//! Left out: times of day, and requests for keys that do not exist.
+//! Not modelled: time of day, and requests for keys that do not exist.
 
 use std::rc::Rc;
 
@@ -24,32 +24,32 @@ use super::shuffle::Shuffle;
 use crate::job::Job;
 use crate::maths::zipf;
 
-/// Reads of all keys on a day.
+/// Total reads per day.
 pub const READS_A_DAY: u64 = 1_000_000_000;
-/// Writes of all keys on a day.
+/// Total writes per day.
 pub const WRITES_A_DAY: u64 = 100_000_000;
-/// The greatest exponent of Zipf's law, in hundredths.
+/// Maximum Zipf exponent, in hundredths.
 pub const EXPONENT_HUNDREDTHS_MAX: u16 = 300;
 
-/// Which keys are asked for.
+/// Distribution of requests over keys.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Access {
-    /// All alike.
+    /// All keys equally.
     Uniform,
-    /// By rank^−s.
+    /// In proportion to rank^−s.
     Zipf {
         /// The exponent s in hundredths, at most [`EXPONENT_HUNDREDTHS_MAX`].
         exponent_hundredths: u16,
     },
-    /// So much for one name.
+    /// One hot name gets a fixed share.
     Celebrity {
-        /// Its part, in hundredths, at most 100.
+        /// Its share in percent, at most 100.
         percent: u8,
     },
 }
 
-/// Requests of a day, for each key.
+/// Requests per day for each key.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Traffic {
     /// Reads of each key.
@@ -58,18 +58,18 @@ pub struct Traffic {
     pub writes: Vec<u32>,
 }
 
-/// The part of a key before its first `/`, or all of it: what a compound key is hashed by.
+/// Returns the part of a key before its first `/`, or the whole key. This is the partition key of a compound key.
 pub fn first_part(key: &[u8]) -> &[u8] {
     key.iter().position(|&byte| byte == b'/').map_or(key, |end| &key[..end])
 }
 
-/// Whether a key is the name, or begins with it and a `/`.
+/// Returns whether the key's first part is `name`.
 pub(super) fn is_of_name(key: &[u8], name: &[u8]) -> bool {
     key.starts_with(name) && key.get(name.len()).is_none_or(|&byte| byte == b'/')
 }
 
-/// Shares a day's requests out among keys, up to two units each; `kind` is `None` for people's own keys, which are
-/// taken as records that change.
+/// Starts a job that distributes a day's requests over the keys, at up to two units of work per key. `kind` is `None`
+/// for imported keys, which count as mutable records.
 pub fn traffic(access: Access, kind: Option<DataKind>, keys: Rc<Keys>, seed: u64) -> Sharing {
     let n = keys.len() as u32;
     let order = Shuffle::new(n, seed, "ranks");
@@ -101,21 +101,21 @@ pub fn traffic(access: Access, kind: Option<DataKind>, keys: Rc<Keys>, seed: u64
     }
 }
 
-/// The sharing out of requests.
+/// Resumable job that distributes requests over keys.
 #[derive(Debug)]
 pub struct Sharing {
     access: Access,
     keys: Rc<Keys>,
     order: Shuffle,
     is_appended: bool,
-    /// Whether the celebrity draws writes where data is appended.
+    /// Whether the celebrity attracts writes even though the data is append-only.
     has_comments: bool,
     celebrity: Celebrity,
-    /// The weight of each rank, under Zipf's law.
+    /// The Zipf weight of each rank.
     weights: Vec<u32>,
     groups: Groups,
     step: Step,
-    /// How many are done of this step.
+    /// Number of keys processed in the current phase.
     at: u32,
     traffic: Traffic,
 }
@@ -129,13 +129,13 @@ enum Celebrity {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Step {
-    /// Ranks are weighed, or the celebrity's keys counted.
+    /// Computes the rank weights, or counts the celebrity's keys.
     Weigh,
     Share,
     Done,
 }
 
-/// What is left to share out of reads and writes: the celebrity's, and that of all others.
+/// Read and write allocators for two groups of keys: the celebrity's, and all others.
 #[derive(Debug, Default)]
 struct Groups {
     n_celebrity: u64,
@@ -143,7 +143,7 @@ struct Groups {
     writes: [Shares; 2],
 }
 
-/// A total that is shared out by weights: after each share, all of them so far are off by less than one.
+/// Divides a total by weights, carrying the remainder forward so that the running sum is off by less than one.
 #[derive(Clone, Copy, Debug, Default)]
 struct Shares {
     total: u64,
@@ -152,7 +152,8 @@ struct Shares {
 }
 
 impl Shares {
-    /// The next share. Below 2^63: a total has 30 bits, a weight 32, and the rest is below a sum of 2^20 weights.
+    /// Returns the next share. The product stays below 2^63: a total has 30 bits, a weight 32, and the remainder is
+    /// less than the sum of 2^20 weights.
     fn next(&mut self, weight: u32) -> u32 {
         let share = self.total * u64::from(weight) + self.rest;
         self.rest = share % self.weights.max(1);
@@ -208,7 +209,7 @@ impl Sharing {
             _ => 0,
         };
         let shares = |total: u64, percent: u64, others: u64| {
-            // Where there is nobody else, all is the celebrity's.
+            // If there are no other keys, the celebrity gets everything.
             let total_celebrity = if others == 0 { total } else { total * percent / 100 };
             let celebrity = Shares { total: total_celebrity, weights: self.groups.n_celebrity, rest: 0 };
             [celebrity, Shares { total: total - total_celebrity, weights: others, rest: 0 }]
@@ -222,7 +223,7 @@ impl Sharing {
     }
 
     fn share(&mut self, rank: u32) {
-        // Only Zipf's law knows ranks; all others share out in the order of keys.
+        // Only Zipf uses ranks; the other distributions go in key order.
         let (at, weight) = match self.weights.get(rank as usize) {
             Some(&weight) => (self.order.at(rank), weight),
             None => (rank, 1),
@@ -249,7 +250,7 @@ impl Sharing {
     }
 }
 
-/// The place of the first of the newest hundredth of `n` keys, at least one of them.
+/// Returns the index at which the newest 1 % of `n` keys (at least one key) begins.
 fn first_new(n: u64) -> u64 {
     n - (n / 100).max(1).min(n)
 }

@@ -1,17 +1,16 @@
-//! Keys as databases have them, made by rule and seed: user ids, names, posts and sensor readings.
+//! Seeded generators of realistic database keys: user ids, names, posts and sensor readings.
 //!
-//! Keys come in the order in which they were created, so the last ones are the newest, and no two are equal:
+//! Keys are distinct and in order of creation, so the last ones are the newest:
 //!
-//! - *users* count up: `user-00000000`, `user-00000001` … (the seed changes nothing);
-//! - *names* crowd together in the alphabet, many under s, m and b, few under q and x: `miller.anna`; people sign up in
-//!   no order, and a surname that all given names have joined goes on with `miller.anna.2`;
-//! - *posts* are a user and a moment, `user-0042/2026-03-14T09:26:53`: one in each 180/n-th part of 180 days, by users
-//!   of whom few post much: the r-th busiest as often as 1/(r + 9), which is Zipf's law with Mandelbrot's shift;
-//! - *sensor readings* are a moment and a sensor, `2026-05-01T00:00:10/sensor-07`: 20 sensors, each every 10 s (the
-//!   seed changes nothing).
+//! - *Users* are sequential: `user-00000000`, `user-00000001` … (independent of the seed).
+//! - *Names* such as `miller.anna` cluster in the alphabet, with many under s, m and b and few under q and x. They are
+//!   created in random order. Once a surname has used every given name, it continues with `miller.anna.2`.
+//! - *Posts* are a user and a timestamp, `user-0042/2026-03-14T09:26:53`, one in each of n equal intervals of 180 days.
+//!   The r-th most active user posts in proportion to 1/(r + 9), a Zipf–Mandelbrot distribution.
+//! - *Sensor readings* are a timestamp and a sensor, `2026-05-01T00:00:10/sensor-07`, from 20 sensors every 10 s
+//!   (independent of the seed).
 //!
-//! All of these numbers, and the weights of letters, are settings of ours, chosen to look like real data; none is
-//! measured.
+//! These numbers and the letter weights were chosen to resemble real data; none is measured.
 
 use rand_xoshiro::rand_core::Rng;
 
@@ -21,55 +20,55 @@ use super::timestamps::{self, DAY_S, put};
 use crate::job::Job;
 use crate::prng::{self, Stream};
 
-/// The most keys that are generated.
+/// Maximum number of generated keys.
 pub const N_KEYS_MAX: u32 = 1_000_000;
-/// Sensors that report at each moment.
+/// Number of sensors that report at each timestamp.
 pub const N_SENSORS: u32 = 20;
-/// The most users that post: their ids have four digits.
+/// Maximum number of posting users, since their ids have four digits.
 pub const N_POSTERS_MAX: u32 = 10_000;
 /// Seconds from the year's start to the first reading, 1 May.
 pub const SENSORS_START_S: u32 = 120 * DAY_S;
 /// Seconds between two readings of a sensor.
 pub const SENSORS_STEP_S: u32 = 10;
-/// Seconds from the year's start, with which posts begin, to the end of the last.
+/// Time covered by the posts, in seconds from the start of the year.
 pub const POSTS_SPAN_S: u32 = 180 * DAY_S;
 
-/// What keys are of.
+/// The kind of data that keys identify.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum DataKind {
-    /// `user-00012345`, counting up.
+    /// `user-00012345`, sequential.
     Users,
     /// `miller.anna`, in alphabetical clusters.
     Names,
-    /// `user-0042/2026-03-14T09:26:53`, appended.
+    /// `user-0042/2026-03-14T09:26:53`, append-only.
     Posts,
-    /// `2026-05-01T00:00:10/sensor-07`, appended.
+    /// `2026-05-01T00:00:10/sensor-07`, append-only.
     Sensors,
 }
 
-/// Which keys to make.
+/// Parameters of a generated dataset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Dataset {
-    /// What they are of.
+    /// The kind of data.
     pub kind: DataKind,
-    /// How many, from 1 to [`N_KEYS_MAX`]; beyond is taken as the limit.
+    /// Number of keys, clamped to between 1 and [`N_KEYS_MAX`].
     pub n: u32,
-    /// What else they depend on.
+    /// Seed of the generator.
     pub seed: u64,
 }
 
 impl DataKind {
-    /// All of them.
+    /// All kinds.
     pub const ALL: [DataKind; 4] = [DataKind::Users, DataKind::Names, DataKind::Posts, DataKind::Sensors];
 
-    /// Whether data is only ever appended, so that writes make new keys; else they change old ones.
+    /// Returns whether the data is append-only, so that writes create new keys instead of updating old ones.
     pub fn is_appended(self) -> bool {
         matches!(self, DataKind::Posts | DataKind::Sensors)
     }
 
-    /// Bytes of one record, key included: a setting.
+    /// Returns the assumed size of one record in bytes, including its key.
     pub fn record_bytes(self) -> u32 {
         match self {
             DataKind::Users => 1000,
@@ -89,20 +88,20 @@ impl DataKind {
     }
 }
 
-/// How many users posted so many posts: one for every twenty, at most [`N_POSTERS_MAX`].
+/// Returns the number of posting users: one per twenty posts, at most [`N_POSTERS_MAX`].
 pub fn n_posters(n_posts: u32) -> u32 {
     (n_posts / 20).clamp(1, N_POSTERS_MAX)
 }
 
-/// The user whose post a generated key is: 42 for `user-0042/…`.
+/// Returns the user id of a generated post key: 42 for `user-0042/…`.
 ///
 /// # Panics
-/// May panic, or give some number, for other keys.
+/// For any other key, this may panic or return a meaningless number.
 pub fn poster(key: &[u8]) -> u32 {
     key[5..9].iter().fold(0, |sum, digit| sum * 10 + u32::from(digit - b'0'))
 }
 
-/// Makes the keys, a unit each.
+/// Starts a job that generates the keys, at one unit of work per key.
 pub fn generate(dataset: Dataset) -> Generation {
     let dataset = Dataset { n: dataset.n.clamp(1, N_KEYS_MAX), ..dataset };
     let maker = match dataset.kind {
@@ -114,7 +113,7 @@ pub fn generate(dataset: Dataset) -> Generation {
     Generation { dataset, maker, keys: Keys::with_capacity(dataset.n as usize, dataset.kind.key_bytes()) }
 }
 
-/// The making of keys.
+/// Resumable job that generates a dataset's keys.
 #[derive(Debug)]
 pub struct Generation {
     dataset: Dataset,
@@ -165,12 +164,12 @@ impl Maker {
     }
 }
 
-/// Who posts when.
+/// Generator of post keys.
 #[derive(Debug)]
 struct Posts {
     n: u32,
     stream: Stream,
-    /// The sum of the weights of the r busiest, for every r from 1.
+    /// Cumulative weights of the users, most active first.
     activity: Vec<u64>,
     order: Shuffle,
 }
@@ -190,7 +189,7 @@ impl Posts {
     fn push(&mut self, at: u32, keys: &mut Keys) {
         let draw = below(&mut self.stream, self.activity[self.activity.len() - 1]);
         let rank = self.activity.partition_point(|&sum| sum <= draw);
-        // Every post has its own part of the time, so no two have the same moment.
+        // Each post has its own time interval, so timestamps are distinct.
         let part = |at: u32| (u64::from(at) * u64::from(POSTS_SPAN_S) / u64::from(self.n)) as u32;
         let (start, end) = (part(at), part(at + 1));
         let second = start + below(&mut self.stream, u64::from(end - start)) as u32;
@@ -204,7 +203,7 @@ impl Posts {
 /// Weights of the first letters of surnames, a to z, in thousandths.
 const FIRST: [u16; 26] =
     [36, 92, 78, 48, 20, 36, 54, 74, 6, 30, 40, 48, 96, 20, 15, 50, 2, 56, 102, 36, 3, 15, 64, 1, 6, 12];
-/// Weights of the vowel that follows.
+/// Weights of the vowel after the first letter.
 const VOWELS: [(u8, u16); 5] = [(b'a', 30), (b'e', 24), (b'i', 18), (b'o', 19), (b'u', 9)];
 const MIDDLES: [&str; 16] = ["ll", "n", "r", "rt", "ck", "nd", "s", "tt", "m", "rn", "ld", "b", "g", "v", "nk", "sk"];
 const ENDINGS: [&str; 12] = ["er", "en", "", "son", "s", "man", "ez", "a", "ing", "well", "ova", "ini"];
@@ -213,7 +212,7 @@ const GIVEN: [&str; 24] = [
     "oscar", "paula", "quinn", "rosa", "sam", "tina", "uma", "victor", "wanda", "yusuf",
 ];
 
-/// Who has signed up: how many of each surname.
+/// Generator of name keys, which counts the uses of each surname.
 #[derive(Debug)]
 struct Names {
     stream: Stream,
@@ -244,7 +243,7 @@ impl Names {
         add(MIDDLES[middle].as_bytes());
         add(ENDINGS[ending].as_bytes());
         add(b".");
-        // The surname goes into the choice, or each would begin with an Anna.
+        // Offset by the surname, or every surname would start with Anna.
         add(GIVEN[(n_before as usize * 5 + surname) % GIVEN.len()].as_bytes());
         let round = n_before / GIVEN.len() as u32 + 1;
         if round > 1 {
@@ -257,7 +256,7 @@ impl Names {
         keys.push(&key[..length]);
     }
 
-    /// A place among weights, each as likely as it weighs.
+    /// Samples an index with probability proportional to its weight.
     fn weighted(&mut self, weights: impl Iterator<Item = u16> + Clone) -> usize {
         let sum: u64 = weights.clone().map(u64::from).sum();
         let draw = below(&mut self.stream, sum);
@@ -270,13 +269,13 @@ impl Names {
             .count()
     }
 
-    /// A place below `n`, the earlier the likelier: the lesser of two draws.
+    /// Samples an index below `n`, skewed towards 0 by taking the smaller of two draws.
     fn skewed(&mut self, n: usize) -> usize {
         below(&mut self.stream, n as u64).min(below(&mut self.stream, n as u64)) as usize
     }
 }
 
-/// A draw from 0 to `n` − 1: the high half of a product, biased by less than n/2^64.
+/// Samples from 0 to `n` − 1 by multiply-shift, with a bias below n/2^64.
 fn below(stream: &mut Stream, n: u64) -> u64 {
     ((u128::from(stream.next_u64()) * u128::from(n)) >> 64) as u64
 }

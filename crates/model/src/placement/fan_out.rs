@@ -1,17 +1,17 @@
-//! What a request touches under every strategy: which shards are asked, which of them have something, how many keys
-//! they read, and how many go back to the client.
+//! Query fan-out under each partitioning strategy: which shards are queried, which have results, how many keys they
+//! read, and how many the client receives.
 //!
-//! - *One key*: its shard is asked. At random, nobody knows which that is, so all are.
-//! - *All keys from one up to another*: under key ranges, the shards that the two fall into and those between. Under a
-//!   hash and at random, all shards, since neighbours lie anywhere. Under a compound key, one shard if all that can
-//!   lie between has the same first part (all posts of a user in a week), else all.
-//! - *The next n keys*: under key ranges, one shard after the other until there are n. Else all shards, each of which
-//!   gives its own first n, because any of them may have all; most of what is read is thrown away.
+//! - *Point lookup*: one shard. With random placement the shard is unknown, so all are queried.
+//! - *Range scan*: with range partitioning, the shards from the first key's to the last key's. With hash or random
+//!   placement, all shards (scatter-gather). With a compound key, one shard if the whole range has the same partition
+//!   key (one user's posts in a week), and otherwise all.
+//! - *Next n keys*: with range partitioning, consecutive shards until there are n. Otherwise every shard returns its own
+//!   first n, since any of them might hold them all, and most of what is read is discarded.
 //!
-//! Every shard keeps its keys in order ([`super::strategy`]), so it reads what it gives and no more. A node is asked if
-//! one of its shards is. Nobody knows beforehand that a shard is empty, so empty ones are asked too.
+//! Each shard keeps its keys sorted ([`super::strategy`]), so it reads only what it returns. A node is queried if any of
+//! its shards is. Empty shards are queried too, since the client cannot know that they are empty.
 //!
-//! Left out: copies of the same shard, indexes by other columns, and answers that are cut off early.
+//! Not modelled: replicas, secondary indexes, and early termination of scans.
 
 use std::ops::Range;
 use std::rc::Rc;
@@ -22,36 +22,36 @@ use super::strategy::{Nodes, Placer, Strategy};
 use super::timestamps::{self, WEEK_S, put};
 use crate::job::Job;
 
-/// The most keys that [`Request::Next`] asks for.
+/// Maximum number of keys in a [`Request::Next`].
 pub const N_NEXT_MAX: u16 = 1000;
 
-/// What is asked for.
+/// A query on keys.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Request {
-    /// One key.
+    /// A point lookup.
     Point(Vec<u8>),
-    /// All keys from the first on, before the second.
+    /// A range scan, including the first key and excluding the second.
     Range(Vec<u8>, Vec<u8>),
-    /// So many keys from this one on, from 1 to [`N_NEXT_MAX`].
+    /// The next n keys from this one on, with n from 1 to [`N_NEXT_MAX`].
     Next(Vec<u8>, u16),
 }
 
-/// What a request touches under one strategy.
+/// The fan-out of a request under one strategy.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Touched {
     /// The strategy.
     pub strategy: Strategy,
-    /// The shards that are asked, which are neighbours.
+    /// The queried shards, which are contiguous.
     pub asked: Range<u32>,
-    /// How many keys each of all shards reads.
+    /// Number of keys read by each shard, including those not queried.
     pub read: Vec<u32>,
-    /// How many keys the client gets.
+    /// Number of keys returned to the client.
     pub n_returned: u32,
 }
 
 impl Request {
-    /// All posts of a user in the week from a moment on, in seconds since the year began.
+    /// Creates a scan of a user's posts in the week from `from_s`, in seconds since the start of the year.
     pub fn posts_in_week(user: u32, from_s: u32) -> Request {
         let post = |second| {
             let mut key = *b"user-0000/2026-00-00T00:00:00";
@@ -62,7 +62,7 @@ impl Request {
         Request::Range(post(from_s), post(from_s.saturating_add(WEEK_S)))
     }
 
-    /// All keys with a first part.
+    /// Creates a scan of all keys whose first part is `name`.
     pub fn all_of(name: &[u8]) -> Request {
         // `0` is the character after `/`.
         Request::Range([name, b"/"].concat(), [name, b"0"].concat())
@@ -76,7 +76,7 @@ impl Request {
         }
     }
 
-    /// Whether all that it can find has the same first part.
+    /// Returns whether all keys that can match have the same first part.
     fn is_of_one_name(&self) -> bool {
         match self {
             Request::Point(_) => true,
@@ -90,17 +90,17 @@ impl Request {
 }
 
 impl Touched {
-    /// How many keys all shards read together.
+    /// Returns the total number of keys read.
     pub fn n_read(&self) -> u64 {
         self.read.iter().map(|&n| u64::from(n)).sum()
     }
 
-    /// How many shards have something for it.
+    /// Returns the number of shards that have matching keys.
     pub fn n_shards_with(&self) -> usize {
         self.read.iter().filter(|&&n| n > 0).count()
     }
 
-    /// How many nodes are asked.
+    /// Returns the number of nodes queried.
     pub fn n_nodes(&self, nodes: &Nodes) -> usize {
         let is_asked = |node: &usize| {
             let own = nodes.shards_of(*node, self.read.len() as u32);
@@ -110,7 +110,7 @@ impl Touched {
     }
 }
 
-/// Looks for what a request touches, a unit a key and five more for each that it may find.
+/// Starts a job that measures a request's fan-out, at one unit of work per key and five more per match.
 pub fn touch(request: Request, keys: Rc<Keys>, placer: Rc<Placer>) -> Touching {
     let request = match request {
         Request::Next(from, n) => Request::Next(from, n.clamp(1, N_NEXT_MAX)),
@@ -120,21 +120,21 @@ pub fn touch(request: Request, keys: Rc<Keys>, placer: Rc<Placer>) -> Touching {
     Touching { request, keys, placer, read, first: Vec::new(), n_found: 0, at: 0 }
 }
 
-/// The looking for what is touched.
+/// Resumable job that measures fan-out under all strategies.
 #[derive(Debug)]
 pub struct Touching {
     request: Request,
     keys: Rc<Keys>,
     placer: Rc<Placer>,
     read: [Vec<u32>; 5],
-    /// The places of the first keys for [`Request::Next`], in the order of keys.
+    /// Indices of the smallest matching keys for [`Request::Next`], sorted by key.
     first: Vec<u32>,
     n_found: u32,
     at: u32,
 }
 
 impl Job for Touching {
-    /// What is touched, in the order of [`Strategy::ALL`].
+    /// The fan-outs, in the order of [`Strategy::ALL`].
     type Output = Vec<Touched>;
 
     fn advance(&mut self, units: u32) -> Option<Vec<Touched>> {
@@ -185,7 +185,7 @@ impl Touching {
             Request::Range(from, to) if is_range => self.between(strategy, from, to),
             Request::Range(from, _) if knows => shard_of(from)..shard_of(from) + 1,
             Request::Next(from, n) if is_range => {
-                // With fewer than n, the last shard has to be asked too.
+                // If fewer than n keys match, the scan continues to the last shard.
                 let last = self.first.last().filter(|_| self.first.len() == usize::from(*n));
                 shard_of(from)..last.map_or(n_shards, |&at| shard_of(self.keys.get(at as usize)) + 1)
             }
@@ -193,7 +193,7 @@ impl Touching {
         };
         let mut read = std::mem::take(&mut self.read[strategy as usize]);
         if is_range && matches!(self.request, Request::Next(..)) {
-            // One shard after the other knows how many are still missing.
+            // Shards are queried in turn, so each reads only the keys that are still missing.
             read = vec![0; n_shards as usize];
             self.first.iter().for_each(|&at| read[shard_of(self.keys.get(at as usize)) as usize] += 1);
         }
@@ -204,7 +204,7 @@ impl Touching {
         Touched { strategy, asked, read, n_returned }
     }
 
-    /// The shards that have a part of a range; one at least, to learn that there is nothing.
+    /// Returns the shards that overlap a range. Even an empty range queries one.
     fn between(&self, strategy: Strategy, from: &[u8], to: &[u8]) -> Range<u32> {
         let first = self.placer.shard_of(strategy, 0, from);
         let boundaries = self.placer.boundaries(strategy).map_or(0, |keys| keys.iter().filter(|key| *key < to).count());
@@ -221,7 +221,7 @@ mod tests {
     use crate::placement::timestamps::DAY_S;
     use expect_test::{Expect, expect};
 
-    /// Of each strategy: shards and nodes asked, shards that have something, keys read and returned.
+    /// Formats, per strategy, the shards and nodes queried, the shards with matches, and the keys read and returned.
     fn touch_lines(kind: DataKind, n: u32, request: Request) -> String {
         let keys = Rc::new(run(generate(Dataset { kind, n, seed: 1 })));
         let placer = Rc::new(placer(&keys, Some(kind), 64, 1));

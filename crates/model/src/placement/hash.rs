@@ -1,18 +1,18 @@
-//! The hash of a key: FNV-1a over its bytes, mixed so that every bit depends on all of them.
+//! The key hash function: FNV-1a with a finalising mix for avalanche.
 //!
-//! Which node holds a key follows from it, so it is a promise like the random streams: it never changes. It spreads
-//! keys well and resists no attacker, who could choose keys that all fall on one node.
+//! Placement depends on it, so like the RNG streams it is a compatibility guarantee and must never change. It
+//! distributes keys well but is not cryptographic: an attacker could choose keys that all land on one node.
 
 use crate::prng::Fnv1a;
 
-/// The hash of a key.
+/// Hashes a key.
 pub fn of(key: &[u8]) -> u64 {
     let mut hash = Fnv1a::default();
     hash.bytes(key);
     hash.mixed()
 }
 
-/// The hash of a number under a name, for tokens, scores and choices that belong to no key.
+/// Hashes a number with a domain label, for tokens, scores and other choices that do not belong to a key.
 pub fn of_number(purpose: &str, number: u64) -> u64 {
     let mut hash = Fnv1a::default();
     hash.bytes(purpose.as_bytes());
@@ -26,7 +26,7 @@ mod tests {
 
     #[test]
     fn hashes_are_a_promise() {
-        // Computed by a few lines of Python: FNV-1a, then SplitMix64's last step.
+        // Computed independently in Python: FNV-1a, then SplitMix64's finaliser.
         assert_eq!(of(b""), PROMISED[0]);
         assert_eq!(of(b"a"), PROMISED[1]);
         assert_eq!(of(b"user-00000042"), PROMISED[2]);

@@ -1,14 +1,14 @@
-//! Jump hashing (Lamping and Veach, 2014): where a key is among n slots, without any table.
+//! Jump consistent hashing (Lamping and Veach, 2014): maps a key to one of n slots without a lookup table.
 //!
-//! A key starts in slot 0. As slots are added one by one, it moves to the new one, the b-th, with chance 1/b, drawn
-//! from its own stream of random numbers; the algorithm jumps from one such move to the next, so it takes about ln n
-//! steps. Slots are numbers and not names: only the last can go. To let another go, its number has to be given to the
-//! last node, which moves that one's keys as well.
+//! A key starts in slot 0. When the b-th slot is added, the key moves there with probability 1/b, using an RNG seeded
+//! by the key. The algorithm jumps from one move to the next, so it takes about ln n steps. Slots are numbered, so only
+//! the last can be removed. Removing another means giving its number to the last node, which moves that node's keys
+//! too.
 
-/// The slot of a key among `n`, which is at least 1.
+/// Returns the key's slot among `n`, which must be at least 1.
 ///
-/// The paper divides floats. This is the same in whole numbers, rounded down once: on 64 bits it is exact, where the
-/// floats may be off by one if the quotient is a whole number (for one key in two thousand million).
+/// The paper uses floating-point division. This version uses exact 64-bit integer division; the float version can be
+/// off by one when the quotient is an integer (about one key in two billion).
 pub fn slot(hash: u64, n: u32) -> u32 {
     let (mut state, mut slot, mut next) = (hash, 0u64, 0u64);
     while next < u64::from(n) {
@@ -25,8 +25,8 @@ mod tests {
 
     #[test]
     fn slots_agree_with_published_vectors() {
-        // From the tests of github.com/dgryski/go-jump and github.com/lithammer/go-jump-consistent-hash; the last two
-        // by the paper's own lines in Python, with its floats.
+        // From the tests of github.com/dgryski/go-jump and github.com/lithammer/go-jump-consistent-hash. The last two
+        // were computed in Python with the paper's floating-point algorithm.
         let published = [(1, 1, 0), (42, 57, 43), (0xdead_10cc, 1, 0), (0xdead_10cc, 666, 361), (256, 1024, 520)];
         let computed = [(u64::MAX, 1_000, 313), (0x3451_cd53_f532_2717, 10, 9)];
         for (hash, n, expect) in published.into_iter().chain(computed) {

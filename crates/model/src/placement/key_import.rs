@@ -1,25 +1,29 @@
-//! People's own keys, read from a file or a pasted text as it comes in, piece by piece.
+//! Streaming parser for a user's own keys, from a file or pasted text. It buffers only one row at a time.
 //!
 //! ```text
 //! user-1            key,reads,writes,bytes        "Smith, John",120,3
 //! user-2            user-1,120,3,900              "the ""great""",7,0
 //! ```
 //!
-//! The first line that is not blank decides how all are read: as a header where one of its fields is `key`, `reads`,
-//! `writes` or `bytes` (the key is then in the column `key`, or else the first with another name; other columns are
-//! passed over); as a table without a header where one to three whole numbers follow its first field, or it is one
-//! quoted field; else as lines, of which each is a key. Tables are those of RFC 4180, with commas, semicolons or tabs
-//! between fields. Lines end in LF, CR or both; a byte order mark and blank lines are passed over.
+//! The first non-blank line determines the format:
 //!
-//! A bad row is left out, counted, and explained if it is one of the first; the others are read. A quote that is not
-//! closed within [`ROW_BYTES_MAX`] bytes, or not at all, is a fault of its line alone: those after it are read again as
-//! lines of their own. Of rows with the same key, the first counts: the requests of the others are added to it, and
-//! the record has the bytes of the largest.
+//! - It is a header if one of its fields is `key`, `reads`, `writes` or `bytes`. The key is in the column `key`, or else
+//!   in the first column with another name. Other columns are ignored.
+//! - It starts a table without a header if its first field is followed by one to three integers, or if it is a single
+//!   quoted field.
+//! - Otherwise each line is a key.
 //!
-//! Whoever has looked at the file before can say how it is read, by a [`Layout`]: where the names of the columns stand
-//! below a title, or the key is in a column that only its owner knows.
+//! Tables follow RFC 4180, with commas, semicolons or tabs as separators. Lines end in LF, CR or CRLF. A byte order mark
+//! and blank lines are skipped.
 //!
-//! Left out: other encodings than UTF-8, and numbers with decimals or signs.
+//! An invalid row is skipped and counted without affecting the others, and the first few are reported. A quote that is
+//! not closed within [`ROW_BYTES_MAX`] bytes invalidates only its own line; the following lines are parsed again as
+//! separate rows. Rows with the same key are merged into the first: requests are summed, and the largest size is kept.
+//!
+//! A caller that has inspected the file can pass an explicit [`Layout`], for example if the header is below a title or
+//! the user has chosen the key column.
+//!
+//! Not supported: encodings other than UTF-8, and fractional or signed numbers.
 
 use std::fmt;
 
@@ -27,88 +31,88 @@ use super::hash;
 use super::keys::{BYTES_MAX, KEY_BYTES_MAX, Keys};
 use crate::csv::{BadQuote, Cells, Form, Place, unquote};
 
-/// The most keys that are read.
+/// Maximum number of imported keys.
 pub const N_KEYS_MAX: usize = 5_000_000;
-/// The most bytes of one row.
+/// Maximum length of a row, in bytes.
 pub const ROW_BYTES_MAX: usize = 4096;
-/// How many bad rows are explained.
+/// Maximum number of invalid rows that are reported individually.
 pub const N_EXPLAINED_MAX: usize = 20;
 
-/// The keys that were read, with what the file says about each.
+/// Result of an import: the keys and their optional columns.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ImportedKeys {
-    /// How it was read; `None` where there was nothing.
+    /// The format of the input; `None` if it was empty.
     pub format: Option<Format>,
-    /// The keys, each once, in the order of the file.
+    /// The distinct keys, in file order.
     pub keys: Keys,
-    /// Reads of each key on a day, if the file says.
+    /// Reads per day of each key, if the file has that column.
     pub reads: Option<Vec<u32>>,
-    /// Writes of each key on a day, if the file says.
+    /// Writes per day of each key, if the file has that column.
     pub writes: Option<Vec<u32>>,
-    /// Bytes of each record, if the file says.
+    /// Size of each record in bytes, if the file has that column.
     pub bytes: Option<Vec<u32>>,
     /// The first bad rows, at most [`N_EXPLAINED_MAX`].
     pub bad: Vec<BadRow>,
-    /// All bad rows.
+    /// Total number of bad rows.
     pub n_bad: u32,
-    /// All rows, bad ones and duplicates included; no header and no blank lines.
+    /// Number of rows, including bad ones and duplicates but not the header or blank lines.
     pub n_rows: u32,
-    /// Rows whose key had come before.
+    /// Number of rows that repeat an earlier key.
     pub n_duplicates: u32,
 }
 
 #[deprecated(note = "now `ImportedKeys`")]
 pub type Own = ImportedKeys;
 
-/// How a text was read.
+/// Format of an imported text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
     /// Each line is a key.
     Lines,
-    /// Fields without a header.
+    /// A table without a header.
     Table,
-    /// Fields as the header names them.
+    /// A table whose header names the columns.
     TableWithHeader,
 }
 
-/// A row that was left out.
+/// An invalid row that was skipped.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BadRow {
-    /// The line that it begins on, from 1.
+    /// Line number of the row's start, from 1.
     pub line: u32,
-    /// How it begins.
+    /// The start of the row's text.
     pub text: String,
-    /// What is wrong with it.
+    /// The error.
     pub fault: Fault,
 }
 
-/// Why a row was left out; says the fix.
+/// Reason why a row was skipped. Its message suggests a fix.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fault {
-    /// There is no key in it.
+    /// The key is empty.
     NoKey,
-    /// Its key has so many bytes, more than [`KEY_BYTES_MAX`].
+    /// The key is longer than [`KEY_BYTES_MAX`]; contains its length.
     LongKey(usize),
-    /// Its key is not UTF-8.
+    /// The key is not UTF-8.
     NotUtf8,
-    /// It has more fields or fewer than the first row.
+    /// The row has a different number of fields from the first.
     Fields {
-        /// How many the first row has.
+        /// Number of fields in the first row.
         expected: usize,
-        /// How many this one has.
+        /// Number of fields in this row.
         found: usize,
     },
-    /// A field should be a whole number below 2^32; holds its column and its text.
+    /// A field is not an integer below 2^32; contains the column name and the text.
     NotANumber(&'static str, String),
     /// A field begins with a quote that is not closed.
     OpenQuote,
     /// Something follows a field's closing quote.
     AfterQuote,
-    /// It is longer than [`ROW_BYTES_MAX`].
+    /// The row is longer than [`ROW_BYTES_MAX`].
     LongRow,
     /// The file is longer than [`BYTES_MAX`]: this row and all after it were not read.
     LargeFile,
-    /// There are more keys than [`N_KEYS_MAX`], or than the announced bytes could hold.
+    /// There are more keys than [`N_KEYS_MAX`], or than the declared input size could contain.
     ManyKeys,
 }
 
@@ -148,33 +152,33 @@ impl fmt::Display for Fault {
     }
 }
 
-/// Reads keys piece by piece; pieces may be cut anywhere.
+/// Incremental key parser. The input may be split into chunks at any byte.
 #[derive(Debug)]
 pub struct Reader {
     layout: Option<Layout>,
-    /// Lines at the start that are no rows.
+    /// Number of leading lines to skip.
     n_above: u32,
-    /// What has come of a row.
+    /// The incomplete current row.
     row: Vec<u8>,
-    /// The line that it began on.
+    /// Line on which the current row began.
     row_line: u32,
-    /// The line that has come so far.
+    /// Current line number.
     line: u32,
     place: Place,
-    /// Whether the last byte was a CR that ended a line: an LF then belongs to it.
+    /// Whether the last byte was a line-ending CR, so that a following LF is part of the same line ending.
     is_after_cr: bool,
-    /// Whether the rest of the line is passed over.
+    /// Whether the rest of the line is being skipped.
     is_skipping: bool,
     n_bytes: usize,
     seen: Seen,
-    /// A key without its quotes, kept for its room.
+    /// Reusable buffer for the unquoted key.
     key: Vec<u8>,
     own: ImportedKeys,
 }
 
 impl Reader {
-    /// Begins a text of so many bytes; it may turn out shorter. The room for finding keys again (at most 34 MB) is
-    /// taken here, so that nothing has to be moved later.
+    /// Creates a parser for at most `n_bytes` of input. Allocates the deduplication table (at most 34 MB) up front, so
+    /// that it never needs rehashing.
     pub fn new(n_bytes: usize) -> Reader {
         Reader {
             layout: None,
@@ -192,7 +196,7 @@ impl Reader {
         }
     }
 
-    /// Reads rows in this way, and only those below so many lines.
+    /// Uses an explicit layout and skips the first `n_skipped_lines` lines.
     pub fn by(mut self, layout: Layout, n_above: u32) -> Reader {
         self.set(layout);
         self.n_above = n_above;
@@ -205,7 +209,7 @@ impl Reader {
         (self.own.reads, self.own.writes, self.own.bytes) = (reads, writes, bytes);
     }
 
-    /// Takes in the next piece.
+    /// Parses the next chunk of input.
     pub fn take(&mut self, piece: &[u8]) {
         let mut rest = piece;
         while let Some((&byte, after)) = rest.split_first() {
@@ -232,7 +236,7 @@ impl Reader {
         }
     }
 
-    /// How many of these bytes only make the row longer: most do, and are taken together.
+    /// Returns the number of leading bytes without special meaning, which the fast path copies in bulk.
     fn n_plain(&self, bytes: &[u8]) -> usize {
         let Some(layout) = self.layout else { return 0 };
         if self.place == Place::Quoted || self.is_skipping {
@@ -245,7 +249,7 @@ impl Reader {
         bytes[..n_max].iter().position(|&byte| !is_plain(byte)).unwrap_or(n_max)
     }
 
-    /// Ends the text, and gives what was read.
+    /// Ends the input and returns the result.
     pub fn finish(mut self) -> ImportedKeys {
         if self.place == Place::Quoted {
             self.cut_row();
@@ -298,8 +302,8 @@ impl Reader {
         (self.place, self.row_line) = (Place::Start, self.line);
     }
 
-    /// What has come of a row cannot be one: either its line is too long, or a quote is not closed. In the second case
-    /// its lines are read as rows of their own, and the last of them goes on.
+    /// Recovers from a line that is too long or a quote that is not closed. In the second case, re-parses the buffered
+    /// lines as separate rows and continues with the last.
     fn cut_row(&mut self) {
         let text = std::mem::take(&mut self.row);
         let mut start = 0;
@@ -321,9 +325,9 @@ impl Reader {
         }
     }
 
-    /// Reads a whole row.
+    /// Parses a complete row.
     fn read(&mut self, row: &[u8]) {
-        // A spreadsheet writes the separators of a blank row, too.
+        // Spreadsheets export blank rows as bare separators.
         let comma = self.layout.filter(|layout| layout.format != Format::Lines).map_or(b' ', |layout| layout.comma);
         let is_blank = row.iter().all(|byte| byte.is_ascii_whitespace() || *byte == comma);
         if is_blank || self.row_line <= self.n_above {
@@ -397,7 +401,7 @@ impl Reader {
         self.put(numbers)
     }
 
-    /// Puts the key in, or its numbers to those of the same key.
+    /// Inserts the current key, or merges its numbers into those of an earlier row with the same key.
     fn put(&mut self, numbers: [u32; 3]) -> Result<(), Fault> {
         let key = &self.key;
         if key.is_empty() {
@@ -429,25 +433,26 @@ impl Reader {
     }
 }
 
-/// The places of keys by their hash, to find equal ones: open addressing in a table that never grows.
+/// Fixed-size open-addressing hash table of key indices, for finding duplicates.
 #[derive(Debug)]
 struct Seen {
-    /// The place of a key plus one; 0 where there is none.
+    /// The index of a key plus one, or 0 for an empty slot.
     places: Vec<u32>,
     bits: u32,
     n_max: usize,
 }
 
 impl Seen {
-    /// Room for as many keys as so many bytes can hold.
+    /// Sizes the table for the most keys that `n_bytes` of input can contain.
     fn new(n_bytes: usize) -> Seen {
         let n_max = (n_bytes.min(BYTES_MAX) / 2 + 1).min(N_KEYS_MAX);
-        // A quarter stays free.
+        // Keep the load factor at or below 3/4.
         let bits = (n_max * 4 / 3 + 1).next_power_of_two().ilog2();
         Seen { places: vec![0; 1 << bits], bits, n_max }
     }
 
-    /// The place of an equal key; if there is none, this one is to be put at the end of the keys.
+    /// Returns the index of an equal key. If there is none, registers this key, which the caller must then append to
+    /// `keys`.
     fn find(&mut self, key: &[u8], keys: &Keys) -> Result<Option<usize>, Fault> {
         let mut slot = (hash::of(key) >> (u64::BITS - self.bits)) as usize;
         while self.places[slot] > 0 {
@@ -465,19 +470,20 @@ impl Seen {
     }
 }
 
-/// A space before a quote belongs to the key: links hold lists that were always read so.
+/// Returns the CSV dialect. A space before a quote is part of the key, because existing URLs contain lists that rely on
+/// that.
 fn form(comma: u8) -> Form {
     Form { separator: comma, is_spaced: false }
 }
 
-/// The numbers that a row may have beside its key.
+/// Names of the optional numeric columns.
 pub const NUMBERS: [&str; 3] = ["reads", "writes", "bytes"];
 
-/// How rows are read. Without another word, the first row says it for all.
+/// Column layout of the input. By default it is detected from the first row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Layout {
     pub format: Format,
-    /// What stands between fields.
+    /// The field separator.
     pub comma: u8,
     pub n_fields: usize,
     /// The column of the key.
@@ -494,7 +500,7 @@ impl Layout {
         form(self.comma)
     }
 
-    /// What a first row says.
+    /// Detects the layout from the first row.
     pub fn of(first: &[u8]) -> Layout {
         b",;\t".iter().find_map(|&comma| Layout::of_table(first, comma)).unwrap_or(Layout::LINES)
     }
@@ -522,8 +528,8 @@ impl Layout {
     }
 }
 
-/// A whole number, also as `30.0` or `1 200`; nothing counts as 0. A comma stands between thousands only in a table
-/// with commas, and a point only in one with semicolons: elsewhere they begin a decimal.
+/// Parses an integer, also accepting forms such as `30.0` and `1 200`; an empty field is 0. A comma groups thousands
+/// only in comma-separated tables, and a point only in semicolon-separated ones; elsewhere they are decimal marks.
 fn number(text: &[u8], comma: u8) -> Option<u32> {
     let text = text.trim_ascii();
     digits(text).or_else(|| {
@@ -554,7 +560,7 @@ mod tests {
         reader.finish()
     }
 
-    /// What was read, as lines: the format, each key with its numbers, and the bad rows.
+    /// Formats an import: the format, each key with its numbers, and the bad rows.
     fn import_lines(own: &ImportedKeys) -> String {
         let numbers = |at: usize| {
             let columns = [("reads", &own.reads), ("writes", &own.writes), ("bytes", &own.bytes)];

@@ -1,13 +1,14 @@
-//! Many keys in little room: their bytes one after the other, and where each ends.
+//! Compact storage for many keys: one byte buffer and the end offset of each key.
 //!
-//! A million keys as separate texts would cost more for their headers than for themselves, and a million allocations.
+//! A million separate strings would need a million allocations, and more memory for their headers than for their
+//! contents.
 
-/// The most bytes of one key.
+/// Maximum length of a key, in bytes.
 pub const KEY_BYTES_MAX: usize = 256;
-/// The most bytes of all keys together.
+/// Maximum total length of all keys, in bytes.
 pub const BYTES_MAX: usize = 50_000_000;
 
-/// Keys in an order of their own, each up to [`KEY_BYTES_MAX`] bytes.
+/// A list of keys in insertion order, each up to [`KEY_BYTES_MAX`] bytes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Keys {
@@ -16,12 +17,12 @@ pub struct Keys {
 }
 
 impl Keys {
-    /// No keys, with room for so many of so many bytes.
+    /// Creates an empty list with capacity for `n` keys of `bytes_each` bytes.
     pub fn with_capacity(n: usize, bytes_each: usize) -> Keys {
         Keys { bytes: Vec::with_capacity(n * bytes_each), ends: Vec::with_capacity(n) }
     }
 
-    /// Adds a key at the end; false if it, or all of them, would be too long, and then nothing is added.
+    /// Appends a key. Returns false and adds nothing if the key or the total would be too long.
     pub fn push(&mut self, key: &[u8]) -> bool {
         let fits = key.len() <= KEY_BYTES_MAX && self.bytes.len() + key.len() <= BYTES_MAX;
         if fits {
@@ -31,26 +32,26 @@ impl Keys {
         fits
     }
 
-    /// How many there are.
+    /// Returns the number of keys.
     pub fn len(&self) -> usize {
         self.ends.len()
     }
 
-    /// Whether there is none.
+    /// Returns whether there are no keys.
     pub fn is_empty(&self) -> bool {
         self.ends.is_empty()
     }
 
-    /// The key at a place.
+    /// Returns the key at an index.
     ///
     /// # Panics
-    /// If there is none.
+    /// Panics if the index is out of bounds.
     pub fn get(&self, at: usize) -> &[u8] {
         let start = if at == 0 { 0 } else { self.ends[at - 1] };
         &self.bytes[start as usize..self.ends[at] as usize]
     }
 
-    /// All of them, in order.
+    /// Iterates over the keys in order.
     pub fn iter(&self) -> impl ExactSizeIterator<Item = &[u8]> {
         (0..self.len()).map(|at| self.get(at))
     }

@@ -1,15 +1,14 @@
-//! What comes to each shard and node under every strategy: data, reads and writes.
+//! Load per shard and node under each partitioning strategy: data, reads and writes.
 //!
-//! A shard has the records of its keys, and the requests for them ([`Load`]). Sums over shards are exact: all keys,
-//! bytes and requests are there once. A node has what its shards have; besides it is *asked* for keys that it may not
-//! have: under random placement nobody knows where a key is, so every node is asked at every read, and at every write
-//! that changes a record (a record that is appended can go anywhere).
+//! A shard's [`Load`] is the records of its keys and the requests for them. Sums over shards are exact, counting every
+//! key, byte and request once. A node's load is the sum of its shards', but it may also be *queried* for keys that it
+//! does not store. With random placement a key's location is unknown, so every node receives every read and every
+//! update (an appended record can go anywhere).
 //!
-//! *Skew* is the most that a node has over its fair share, which is the total by weight ([`Skew`]).
+//! [`Skew`] is the largest ratio of a node's load to its fair share, which is the total divided by weight. Hot keys can
+//! be salted ([`super::salt`]).
 //!
-//! Hot names can be salted ([`super::salt`]).
-//!
-//! Left out: indexes, caches and replicas.
+//! Not modelled: indexes, caches and replicas.
 
 use std::rc::Rc;
 
@@ -20,50 +19,50 @@ use super::strategy::{Nodes, Placer, Strategy};
 use crate::job::Job;
 use crate::maths::load_skew;
 
-/// Records and the requests of a day for them.
+/// A set of records and their requests per day.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Load {
-    /// How many records.
+    /// Number of records.
     pub keys: u64,
-    /// Bytes of the records.
+    /// Total size of the records, in bytes.
     pub bytes: u64,
-    /// Reads of them.
+    /// Reads per day.
     pub reads: u64,
-    /// Writes of them.
+    /// Writes per day.
     pub writes: u64,
 }
 
-/// What comes to a node.
+/// The load on a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct NodeLoad {
-    /// What it has.
+    /// The load of the node's own shards.
     pub own: Load,
-    /// Reads that it is asked for: of what it has, or all.
+    /// Reads that the node receives: those for its own keys, or all of them under random placement.
     pub reads_asked: u64,
-    /// Writes that it is asked for.
+    /// Writes that the node receives.
     pub writes_asked: u64,
 }
 
-/// How many bytes records have.
+/// Record sizes, in bytes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Bytes {
-    /// All the same.
+    /// The same size for every record.
     Each(u32),
-    /// One number for each key.
+    /// One size per key.
     Of(Rc<Vec<u32>>),
 }
 
-/// Keys with their requests, as they are put on shards.
+/// Input to placement: keys with their requests and record sizes.
 #[derive(Clone, Debug)]
 pub struct Data {
-    /// What the keys are of; `None` for people's own.
+    /// The kind of data; `None` for imported keys.
     pub kind: Option<DataKind>,
     /// The keys.
     pub keys: Rc<Keys>,
-    /// The requests for each, as many as there are keys.
+    /// The requests for each key.
     pub traffic: Rc<Traffic>,
-    /// The bytes of each record.
+    /// The size of each record.
     pub bytes: Bytes,
 }
 
@@ -73,21 +72,21 @@ pub struct Data {
 pub struct ShardLoads {
     /// The strategy.
     pub strategy: Strategy,
-    /// Each shard's, in order.
+    /// The load of each shard, in order.
     pub shards: Vec<Load>,
-    /// Whether data is appended.
+    /// Whether the data is append-only.
     pub is_appended: bool,
 }
 
-/// How unevenly something lies on nodes.
+/// Load imbalance across nodes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Skew {
-    /// The most that a node has over its fair share, in thousandths: 1,000 where all share in proportion; 0 where there
-    /// is nothing to share.
+    /// Largest ratio of a node's load to its fair share, in thousandths: 1,000 if perfectly balanced, and 0 if there is
+    /// no load.
     pub max_permille: u64,
-    /// Which node that is, the first of them.
+    /// The first node with that ratio.
     pub node: usize,
-    /// The coefficient of variation of shares over weights, in millionths.
+    /// Coefficient of variation of load per weight, in parts per million.
     pub cv_ppm: u32,
 }
 
@@ -110,12 +109,12 @@ impl std::ops::SubAssign for Load {
 }
 
 impl ShardLoads {
-    /// All shards together.
+    /// Returns the total load of all shards.
     pub fn total(&self) -> Load {
         sum(&self.shards)
     }
 
-    /// What comes to each node.
+    /// Returns the load on each node.
     pub fn on(&self, nodes: &Nodes) -> Vec<NodeLoad> {
         let total = self.total();
         let is_asked_all = self.strategy == Strategy::Random;
@@ -136,9 +135,9 @@ fn sum(loads: &[Load]) -> Load {
     sum
 }
 
-/// How unevenly loads lie on nodes, each compared with its weight's part of the total.
+/// Computes the skew of the nodes' loads relative to their weights.
 ///
-/// A node of weight 0 should have nothing and is left out of the variation; shards are never put on one.
+/// Nodes of weight 0 are ignored; they are never given shards.
 pub fn skew(loads: &[u64], nodes: &Nodes) -> Skew {
     let total: u128 = loads.iter().map(|&load| u128::from(load)).sum();
     let mut skew = Skew { cv_ppm: load_skew::cv_ppm(loads, nodes.weights()), ..Skew::default() };
@@ -152,7 +151,7 @@ pub fn skew(loads: &[u64], nodes: &Nodes) -> Skew {
     skew
 }
 
-/// Puts all keys on shards under all strategies, about five units a key.
+/// Starts a job that assigns all keys to shards under every strategy, at about five units of work per key.
 pub fn loads(data: &Data, placer: Rc<Placer>) -> Placing {
     let shards = |strategy| {
         let shards = vec![Load::default(); placer.n_shards() as usize];
@@ -161,7 +160,7 @@ pub fn loads(data: &Data, placer: Rc<Placer>) -> Placing {
     Placing { data: data.clone(), loads: Strategy::ALL.map(shards).into(), placer, at: 0 }
 }
 
-/// The putting of keys on shards.
+/// Resumable job that sums the load of each shard.
 #[derive(Debug)]
 pub struct Placing {
     data: Data,
@@ -198,7 +197,7 @@ impl Placing {
 }
 
 impl Data {
-    /// A record and its requests.
+    /// Returns the load of one record.
     pub(super) fn load(&self, at: u32) -> Load {
         let at = at as usize;
         let bytes = match &self.bytes {

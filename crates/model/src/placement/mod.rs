@@ -1,18 +1,24 @@
-//! Where data is put: how keys come to shards, shards to nodes, and what moves when nodes come and go.
+//! Partitioning (sharding): how keys map to shards and shards to nodes, and what moves when nodes join or leave.
 //!
-//! A *shard* is a part of the data (elsewhere called a partition); every key belongs to exactly one, and every shard to
-//! one node. All of it is a function of keys and settings: there is no time here and no network, except in those
-//! chapters that say so.
+//! A *shard* (also called a partition) is a subset of the data. Every key belongs to exactly one shard, and every shard
+//! to one node. Results are pure functions of keys and settings; only [`overload`] and [`routing`] model time.
 //!
-//! Read in this order:
-//! - for both labs: [`keys`] (many keys in little room), [`hash`] (the one hash that all of them use);
-//! - where keys go: [`dataset`] (keys made by rule), [`own`] (people's own), [`access`] (how often each is asked for),
-//!   [`strategy`] (which shard a key belongs to), [`load`] (what comes to each node), [`salt`] (hot names
-//!   spread out), [`touch`] (whom a request asks), [`sizing`] (how many shards);
-//! - what moves: [`ring`], [`rendezvous`] and [`jump`] (three ways from a hash to a node), [`rebalance`] (seven
-//!   schemes, and what each moves when nodes come and go);
-//! - what goes on meanwhile, in time: [`overload`] (who decides to move, and what comes of it),
-//!   [`routing`] (who knows where a shard is by then).
+//! A million keys are stored as one byte buffer with offsets ([`keys`]) and are never copied. Each step from keys to a
+//! visualisation is a resumable [`Job`](crate::job::Job): generating keys, distributing a day's requests, assigning
+//! keys to shards, salting and querying. A job's result does not depend on how it is sliced, and the tests check this
+//! for each. All sums are exact integers: requests are distributed with the rounding error carried forward, and shard
+//! loads add up to the total. Node loads are sums of shard loads, so changing the number of nodes reassigns no key.
+//!
+//! Suggested reading order:
+//!
+//! - Shared: [`keys`] (compact key storage) and [`hash`] (the hash function).
+//! - Partitioning: [`dataset`] (generated keys), [`key_import`] (the user's own keys), [`access`] (request frequencies),
+//!   [`strategy`] (key to shard), [`load`] (load per node), [`salt`] (salting hot keys), [`fan_out`] (shards per query)
+//!   and [`sizing`] (number of shards).
+//! - Rebalancing: [`ring`], [`rendezvous`] and [`jump`] (three ways to map a hash to a node), and [`rebalance`] (seven
+//!   schemes, and what each moves).
+//! - Behaviour over time: [`overload`] (automatic rebalancing under load) and [`routing`] (request routing while shards
+//!   move).
 
 pub mod access;
 pub mod dataset;

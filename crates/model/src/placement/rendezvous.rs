@@ -1,28 +1,29 @@
-//! Rendezvous hashing (Thaler and Ravishankar, 1998): every node scores every key, and the highest score wins.
+//! Rendezvous (highest random weight) hashing (Thaler and Ravishankar, 1998): every node scores every key, and the
+//! highest score wins.
 //!
-//! Nothing is kept but the list of nodes, load is as even as chance allows, and a node that comes takes exactly what it
-//! now wins. The price is paid at every lookup: one hash for each node.
+//! The only state is the list of nodes. Load is as even as with random placement, and a new node takes exactly the keys
+//! that it now wins. The cost is one hash per node for every lookup.
 //!
-//! A node of weight w scores w times and counts its best. For whole weights this is the weighted form (its scores
-//! −w / ln u are won with the same chances), and it needs no logarithm; more weight means one more score, and so only
-//! keys that come.
+//! A node of weight w computes w scores and uses its best. For integer weights this has the same win probabilities as
+//! the usual weighted score −w / ln u, without needing a logarithm. Raising a weight only adds a score, so keys only
+//! move to that node.
 
 use crate::placement::ring::Node;
 use crate::prng::Fnv1a;
 
-/// Nodes that score keys.
+/// A set of nodes for rendezvous hashing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rendezvous {
-    /// What is mixed with a key's hash, for each unit of weight.
+    /// The seed that is mixed with a key's hash, one per unit of weight.
     seeds: Vec<u64>,
     nodes: Vec<u16>,
 }
 
 impl Rendezvous {
-    /// These nodes score under a seed.
+    /// Creates the node set for a seed.
     ///
     /// # Panics
-    /// If there is none.
+    /// Panics if `nodes` is empty.
     pub fn new(nodes: &[Node], seed: u64) -> Rendezvous {
         assert!(!nodes.is_empty(), "somebody must win");
         let units = || nodes.iter().flat_map(|node| (0..node.weight).map(|unit| (node.id, unit)));
@@ -37,7 +38,7 @@ impl Rendezvous {
         Rendezvous { seeds: units().map(of).collect(), nodes: units().map(|(node, _)| node).collect() }
     }
 
-    /// Who holds the keys with this hash: the highest score, and of equal ones the first.
+    /// Returns the node with the highest score for a key hash; the first one if there is a tie.
     pub fn owner(&self, hash: u64) -> u16 {
         let (mut best, mut winner) = (score(hash, self.seeds[0]), 0);
         for (at, &seed) in self.seeds.iter().enumerate().skip(1) {
@@ -49,13 +50,13 @@ impl Rendezvous {
         self.nodes[winner]
     }
 
-    /// How many scores a lookup computes.
+    /// Returns the number of scores that a lookup computes.
     pub fn n_scores(&self) -> usize {
         self.seeds.len()
     }
 }
 
-/// Both words are well mixed already; two multiplications make every bit of one meet every bit of the other.
+/// Scores a key for a node. Both inputs are already well mixed, so two multiplications are enough to combine them.
 fn score(hash: u64, seed: u64) -> u64 {
     let word = (hash ^ seed).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     (word ^ word >> 32).wrapping_mul(0x94d0_49bb_1331_11eb)

@@ -1,84 +1,84 @@
-//! The ring of consistent hashing (Karger and others, 1997): nodes stand at *tokens* on the circle of all hashes, and a
-//! key belongs to the first token at or after its own hash.
+//! Consistent hashing ring (Karger and others, 1997). Nodes own *tokens* on the circle of hashes, and a key belongs to
+//! the first token at or after its hash.
 //!
 //! ```text
 //! hash 0 ──────t₀ n2──────────t₁ n0────t₂ n1──────────────── 2^64 = 0
-//!          n2        n0           n1          n2, round the end
+//!          n2        n0           n1          n2, wrapping around
 //! ```
 //!
-//! A node stands at several tokens, its *virtual nodes* (vnodes), so that its parts are many and small and their sum is
-//! near its fair share; a node of weight w has w times as many. A token depends on the seed, its node and its number
-//! alone, so that a node that comes or goes changes no token of another: that is all there is to it.
+//! Each node has several tokens, its *virtual nodes* (vnodes), so that it owns many small arcs whose sum is close to
+//! its fair share. A node of weight w has w times as many. A token depends only on the seed, its node and its index, so
+//! a node that joins or leaves does not change any other node's tokens.
 //!
-//! Tokens are kept in a plain sorted array. The first bits of a hash say where to start looking, and since tokens are
-//! spread evenly, there is about one step from there: a lookup costs the same with ten tokens as with a hundred
-//! thousand. The same bits sort the tokens when a ring is made.
+//! Tokens are stored in a sorted array with a bucket index on the hash's top bits. Since tokens are uniform, a lookup
+//! takes about one step from the bucket's start, whether there are ten tokens or a hundred thousand. The same buckets
+//! sort the tokens when the ring is built.
 
 use crate::prng::Fnv1a;
 
-/// The most nodes of a cluster: a thousand, and some that join them.
+/// Maximum number of nodes in a cluster: a thousand, plus some that join.
 pub const NODES_MAX: usize = 1_024;
-/// The most virtual nodes of a node of weight 1.
+/// Maximum number of virtual nodes per unit of weight.
 pub const VNODES_MAX: u16 = 256;
-/// The greatest weight of a node.
+/// Maximum weight of a node.
 pub const WEIGHT_MAX: u16 = 8;
-/// The most tokens of a ring.
+/// Maximum number of tokens in a ring.
 pub const TOKENS_MAX: usize = 500_000;
 
-/// A machine that holds data, and how much of it compared with others.
+/// A storage node with its weight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Node {
-    /// Its number in `n0`, `n1` …, which no other node ever has.
+    /// The number in `n0`, `n1` …; never reused.
     pub id: u16,
-    /// Its share is to be as many times that of a node of weight 1; 1 to [`WEIGHT_MAX`].
+    /// The node's intended share relative to a node of weight 1; 1 to [`WEIGHT_MAX`].
     pub weight: u16,
 }
 
-/// Tokens in the order of the circle, each with its node.
+/// A consistent hashing ring: sorted tokens and their nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ring {
-    /// Sorted; one more at the end, at the last of all hashes, stands for the first.
+    /// Sorted, with a final sentinel at `u64::MAX` that represents the first token.
     tokens: Vec<u64>,
     nodes: Vec<u16>,
-    /// For each value of a hash's first bits, the first token that is not below all such hashes.
+    /// Bucket index: for each value of the top bits, the first token at or after the bucket's start.
     starts: Vec<u32>,
-    /// How many bits of a hash are not among the first.
+    /// Right shift that maps a hash to its bucket.
     shift: u32,
 }
 
-/// A part of the circle, for drawing.
+/// An arc of the ring, for drawing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Arc {
-    /// The hash before its first one. It goes round the end where this is not below `end`.
+    /// Exclusive start. The arc wraps around if this is not below `end`.
     pub start: u64,
-    /// Its last hash.
+    /// Inclusive end.
     pub end: u64,
-    /// Who owns it, or most of it.
+    /// The node that owns the largest part of the arc.
     pub node: u16,
-    /// How much of it that node owns, in thousandths.
+    /// The share of the arc that this node owns, in thousandths.
     pub permille: u16,
 }
 
-/// A part of the circle that changes its owner, for drawing.
+/// An arc of the ring whose owner changes, for drawing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Handover {
-    /// The hash before its first one. It goes round the end where this is not below `end`.
+    /// Exclusive start. The arc wraps around if this is not below `end`.
     pub start: u64,
-    /// Its last hash.
+    /// Inclusive end.
     pub end: u64,
-    /// Who owned it, or most of it.
+    /// The previous owner of the largest part that moves.
     pub from: u16,
-    /// Who owns it now.
+    /// The new owner.
     pub to: u16,
-    /// How much of it goes from one to the other, in thousandths.
+    /// The share of the arc that moves from `from` to `to`, in thousandths.
     pub permille: u16,
 }
 
-/// What sentences and pictures call a node: `A` is n0, `B` is n1, and `AA` follows `Z`, as in the columns of a
-/// spreadsheet. Notations keep the number.
+/// Returns a node's display name, like a spreadsheet column: `A` for n0, `B` for n1, and `AA` after `Z`. Text notations
+/// use the number instead.
 pub fn letters(id: u16) -> String {
     let last = char::from(b'A' + (id % 26) as u8);
     match id / 26 {
@@ -87,16 +87,16 @@ pub fn letters(id: u16) -> String {
     }
 }
 
-/// Nodes n0, n1 … of weight 1.
+/// Returns `n` nodes n0, n1 … of weight 1.
 pub fn equal_nodes(n: u16) -> Vec<Node> {
     (0..n).map(|id| Node { id, weight: 1 }).collect()
 }
 
 impl Ring {
-    /// The ring on which every node has `vnodes` tokens for each unit of weight.
+    /// Builds a ring in which each node has `vnodes` tokens per unit of weight.
     ///
     /// # Panics
-    /// If there is no token.
+    /// Panics if there are no tokens.
     pub fn new(nodes: &[Node], vnodes: u16, seed: u64) -> Ring {
         let mut all = Vec::with_capacity(nodes.iter().map(|node| n_tokens(*node, vnodes)).sum());
         for node in nodes {
@@ -105,14 +105,14 @@ impl Ring {
         Ring::of_tokens(&all)
     }
 
-    /// The ring with these tokens, in any order, each with its node. Of two equal tokens the lower node's comes first.
+    /// Builds a ring from unsorted (token, node) pairs. Equal tokens are ordered by node.
     ///
     /// # Panics
-    /// If there is none.
+    /// Panics if there are no tokens.
     pub fn of_tokens(all: &[(u64, u16)]) -> Ring {
         let bits = all.len().next_power_of_two().ilog2().max(1);
         let shift = 64 - bits;
-        // Count what starts with the same bits; from the counts follows where each such group starts.
+        // Counting sort by bucket: count the tokens, then take prefix sums.
         let mut starts = vec![0u32; (1 << bits) + 1];
         all.iter().for_each(|(token, _)| starts[(token >> shift) as usize + 1] += 1);
         for i in 1..starts.len() {
@@ -124,7 +124,7 @@ impl Ring {
             let group = (token >> shift) as usize;
             let mut at = next[group] as usize;
             next[group] += 1;
-            // Within a group, there are few: put it before those that are greater.
+            // Buckets are small, so use insertion sort within each.
             while at > starts[group] as usize && (tokens[at - 1], nodes[at - 1]) > (token, node) {
                 (tokens[at], nodes[at]) = (tokens[at - 1], nodes[at - 1]);
                 at -= 1;
@@ -135,12 +135,12 @@ impl Ring {
         Ring { tokens, nodes, starts, shift }
     }
 
-    /// Who holds the keys with this hash.
+    /// Returns the node that owns a key hash.
     pub fn owner(&self, hash: u64) -> u16 {
         self.nodes[self.at(hash)]
     }
 
-    /// The first `n` different nodes from a hash on: the owner, and who else holds copies.
+    /// Returns the preference list: the first `n` distinct nodes clockwise from a hash, starting with the owner.
     pub fn preference_list(&self, hash: u64, n: usize) -> Vec<u16> {
         let mut found = Vec::with_capacity(n);
         let first = self.at(hash);
@@ -153,17 +153,17 @@ impl Ring {
         found
     }
 
-    /// How many tokens there are.
+    /// Returns the number of tokens.
     pub fn n_tokens(&self) -> usize {
         self.tokens.len() - 1
     }
 
-    /// The tokens with their nodes, in the order of the circle.
+    /// Iterates over the tokens and their nodes in ring order.
     pub fn tokens(&self) -> impl ExactSizeIterator<Item = (u64, u16)> {
         (0..self.n_tokens()).map(|at| (self.tokens[at], self.nodes[at]))
     }
 
-    /// How many of all 2^64 hashes each node owns; the place in the list is the node's number.
+    /// Returns how many of the 2^64 hashes each node owns, indexed by node id.
     pub fn shares(&self) -> Vec<u128> {
         let last = self.nodes.iter().copied().max().unwrap_or_default();
         let mut shares = vec![0; usize::from(last) + 1];
@@ -173,21 +173,22 @@ impl Ring {
         shares
     }
 
-    /// How many hashes belong to a token: those after the one before it. Of equal tokens, the first has all of them.
+    /// Returns the number of hashes that a token owns: those after the previous token. Of equal tokens, the first owns
+    /// them all.
     pub(crate) fn width(&self, at: usize) -> u128 {
         match at.checked_sub(1) {
             Some(before) => u128::from(self.tokens[at] - self.tokens[before]),
-            // Round the end; alone, it has the whole circle.
+            // The first token's arc wraps around; a lone token owns the whole ring.
             None => u128::from(self.tokens[0].wrapping_sub(self.tokens[self.n_tokens() - 1]).wrapping_sub(1)) + 1,
         }
     }
 
-    /// The bytes that it keeps in memory.
+    /// Returns the ring's memory use in bytes.
     pub fn n_bytes(&self) -> usize {
         self.tokens.len() * 10 + self.starts.len() * 4
     }
 
-    /// The place of the first token at or after a hash; that after the last stands for the first.
+    /// Returns the index of the first token at or after a hash, which may be the sentinel.
     fn at(&self, hash: u64) -> usize {
         let mut at = self.starts[(hash >> self.shift) as usize] as usize;
         while self.tokens[at] < hash {
@@ -196,8 +197,8 @@ impl Ring {
         at
     }
 
-    /// At most `n_max` parts that make up the circle: each token's, and where these are too many, equal parts with the
-    /// node that owns most of each.
+    /// Returns at most `n_max` arcs that cover the ring. If the tokens' own arcs are too many, uses equal sectors, each
+    /// with the node that owns most of it.
     pub fn arcs(&self, n_max: usize) -> Vec<Arc> {
         let pieces = self.tokens().map(|(end, node)| Piece { end, label: node.into() });
         let drawn = drawn(pieces.collect(), n_max);
@@ -205,7 +206,7 @@ impl Ring {
         drawn.into_iter().map(arc).collect()
     }
 
-    /// At most `n_max` parts of the circle whose owner is another on a later ring.
+    /// Returns at most `n_max` arcs whose owner is different on the `other` ring.
     pub fn handovers(&self, later: &Ring, n_max: usize) -> Vec<Handover> {
         let (mut pieces, mut mine, mut theirs) = (Vec::new(), 0, 0);
         while mine < self.n_tokens() || theirs < later.n_tokens() {
@@ -229,8 +230,8 @@ fn n_tokens(node: Node, vnodes: u16) -> usize {
     usize::from(node.weight) * usize::from(vnodes)
 }
 
-/// The tokens of a node under a seed, without end. All are different: FNV-1a changes its first bits by the node's
-/// number and its last by that of the token.
+/// Yields a node's endless token sequence for a seed. Tokens are distinct, because the node id and the token index
+/// affect different bits of the FNV-1a state.
 fn tokens_of(node: u16, seed: u64) -> impl Iterator<Item = u64> {
     let mut hash = Fnv1a::default();
     hash.bytes(b"token");
@@ -245,21 +246,21 @@ fn tokens_of(node: u16, seed: u64) -> impl Iterator<Item = u64> {
 
 // --- Drawing
 
-/// The label of a part that is not drawn, because nothing changes there.
+/// Label of an arc that is not drawn because its owner does not change.
 const SAME: u32 = u32::MAX;
 
-/// A part of the circle that reaches from the end of the one before to its own.
+/// A labelled arc that starts where the previous one ends.
 #[derive(Clone, Copy)]
 struct Piece {
     end: u64,
     label: u32,
 }
 
-/// Start, end, label, and how much of it has that label, in thousandths.
+/// A drawable arc: start, end, label, and the share that has this label, in thousandths.
 type Drawn = (u64, u64, u32, u16);
 
-/// Neighbours of one label as one; where there are more than `n_max` of them, so many equal parts of the circle, each
-/// with the label of most of what is drawn there.
+/// Merges adjacent arcs with the same label. If more than `n_max` remain, returns that many equal sectors instead, each
+/// with its dominant label.
 fn drawn(pieces: Vec<Piece>, n_max: usize) -> Vec<Drawn> {
     let mut merged: Vec<Drawn> = Vec::new();
     let mut start = pieces.last().map_or(0, |last| last.end);
@@ -278,7 +279,7 @@ fn drawn(pieces: Vec<Piece>, n_max: usize) -> Vec<Drawn> {
     if merged.len() <= n_max { merged } else { sectors(&pieces, n_max as u64) }
 }
 
-/// So many equal parts of the circle, without those in which there is nothing to draw.
+/// Divides the ring into `n` equal sectors, omitting those with nothing to draw.
 fn sectors(pieces: &[Piece], n: u64) -> Vec<Drawn> {
     let bound = |i: u64| ((u128::from(i) << 64) / u128::from(n)) as u64;
     let (mut found, mut at) = (Vec::new(), 0);
@@ -288,7 +289,7 @@ fn sectors(pieces: &[Piece], n: u64) -> Vec<Drawn> {
         widths.all.clear();
         let mut from = start;
         loop {
-            // What comes after the last token belongs to the first.
+            // Hashes after the last token belong to the first.
             let piece = pieces.get(at).copied().unwrap_or(Piece { end: u64::MAX, ..pieces[0] });
             let until = piece.end.min(end);
             widths.add(piece.label, until.saturating_sub(from));
@@ -307,10 +308,11 @@ fn sectors(pieces: &[Piece], n: u64) -> Vec<Drawn> {
     found
 }
 
-/// How much of a sector has which label.
+/// Total width of each label within a sector.
 struct Widths {
     all: Vec<(u32, u64)>,
-    /// Where a label stood last, by its hash: with a thousand labels in a sector, looking through all takes too long.
+    /// Cache of each label's index in `all`, keyed by hash. With a thousand labels in a sector, a linear search is too
+    /// slow.
     places: Vec<u32>,
 }
 
@@ -337,7 +339,7 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    /// The first of sorted tokens that is not below, looked for one by one.
+    /// Reference lookup by linear search.
     fn owner_by_looking(ring: &Ring, hash: u64) -> u16 {
         let first = ring.tokens().find(|(token, _)| *token >= hash);
         first.or(ring.tokens().next()).map(|(_, node)| node).expect("there are tokens")
@@ -386,7 +388,7 @@ mod tests {
         assert_eq!(tokens, PROMISED);
     }
 
-    // By a few lines of Python: FNV-1a over `token`, the seed, the node and the number, mixed.
+    // Computed independently in Python: FNV-1a over `token`, the seed, the node and the index, then finalised.
     const PROMISED: [u64; 2] = [0x04f3f1e4a477d255, 0x4bb60c595cf443ec];
 
     #[test]

@@ -1,47 +1,47 @@
-//! Who knows where a shard is: request routing and service discovery, while shards move.
+//! Simulation of request routing and service discovery while shards move.
 //!
-//! Some machine has to know which node owns a shard now. Three places are usual for that table (see Kleppmann,
-//! *Designing Data-Intensive Applications*, ch. 6, "Request routing"):
+//! Some machine must know which node currently owns a shard. The routing table usually lives in one of three places
+//! (Kleppmann, *Designing Data-Intensive Applications*, ch. 6, "Request routing"):
 //!
-//! - *any node*: a client asks any of them, and a node that does not own the shard passes the request on;
-//! - a *tier*: routers stand between clients and nodes, and own no data;
-//! - the *client* itself has the table and goes to the owner directly.
+//! - *Any node*: a client contacts any node, which forwards the request if it does not own the shard.
+//! - A *routing tier* between the clients and the nodes, which stores no data.
+//! - The *client*, which contacts the owner directly.
 //!
-//! The truth is kept by a coordination service (such as ZooKeeper), and everybody else has a copy that may be stale:
-//! it is read anew every so often, or the service tells of each move. A node that takes part in a move knows of it at
-//! once, and remembers to whom it gave a shard. So a request that comes to the former owner is *forwarded*, or sent
-//! back with the new address (*redirected*: the asker corrects its table), or it *fails*, and the asker reads the table
-//! anew.
+//! A coordination service such as ZooKeeper holds the authoritative mapping. Every other copy may be stale: it is either
+//! polled periodically or notified of each move. The nodes involved in a move know of it at once, and the old owner
+//! remembers the new one. A request that reaches a former owner is *forwarded*, *redirected* (the caller corrects its
+//! table and retries), or *fails* (the caller reloads its table).
 //!
-//! A *hop* is a message from one machine to another on the way to the owner; the answer is not counted. Shards move
-//! for two of the five minutes, at even distances in time, each time a random shard to a random other node.
+//! A *hop* is one message on the way to the owner; the response is not counted. For two of the run's five minutes, a
+//! random shard moves to a random other node at regular intervals.
 //!
-//! Left out: how long a move takes (see [`super::overload`]), requests that are tried again, and a coordination service
-//! that fails.
+//! Not modelled: the duration of a move (see [`super::overload`]), retries, and failure of the coordination service.
 
 use rand_xoshiro::rand_core::Rng;
 
 use crate::prng::{Fnv1a, Stream, short_name, stream};
 
-/// How long a run is, and from when to when shards move, in seconds.
+/// Length of a run, in seconds.
 pub const DURATION_S: u32 = 300;
+/// Time at which shards start moving, in seconds.
 pub const MOVES_FROM_S: u32 = 60;
+/// Time at which shards stop moving, in seconds.
 pub const MOVES_TO_S: u32 = 180;
-/// How long news of a move take, where they are told, in milliseconds.
+/// Delay of a move notification, in milliseconds.
 pub const NEWS_MS: u32 = 50;
-/// How many routers a tier has.
+/// Number of routers in the routing tier.
 pub const N_ROUTERS: u16 = 2;
-/// Limits; each is 1 at least, and there are two nodes at least.
+/// Maximum number of nodes. The minimum is 2.
 pub const NODES_MAX: u16 = 100;
 pub const SHARDS_MAX: u16 = 1_024;
 pub const CLIENTS_MAX: u16 = 1_000;
 pub const REFRESH_S_MAX: u16 = 300;
 pub const MOVES_PER_MIN_MAX: u16 = 600;
 pub const REQUESTS_PER_S_MAX: u16 = 500;
-/// Requests that took more hops are counted as having taken so many.
+/// Hop counts above this share the histogram's last bucket.
 pub const HOPS_MAX: usize = 9;
 
-/// Who has the table.
+/// Location of the routing table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Route {
     AnyNode,
@@ -49,7 +49,7 @@ pub enum Route {
     Client,
 }
 
-/// What a node does with a request for a shard that it gave away.
+/// A node's response to a request for a shard that it no longer owns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OnWrongNode {
     Forward,
@@ -57,14 +57,14 @@ pub enum OnWrongNode {
     Error,
 }
 
-/// All that a run depends on.
+/// All inputs of a routing run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Routing {
     pub n_nodes: u16,
     pub n_shards: u16,
     pub n_clients: u16,
     pub route: Route,
-    /// How often a table is read anew; 0 where the service tells of each move.
+    /// Polling interval of the routing tables, in seconds; 0 means that they are notified of each move.
     pub refresh_s: u16,
     pub moves_per_min: u16,
     pub requests_per_s: u16,
@@ -73,7 +73,7 @@ pub struct Routing {
 }
 
 impl Routing {
-    /// Ten nodes, a hundred shards, clients that know; a rebalancing moves a shard every two seconds.
+    /// Ten nodes, a hundred shards and client-side routing, with one shard moving every two seconds.
     pub const DEFAULT: Routing = Routing {
         n_nodes: 10,
         n_shards: 100,
@@ -86,7 +86,7 @@ impl Routing {
         seed: 1,
     };
 
-    /// How many machines have a table.
+    /// Returns the number of machines that have a routing table.
     pub fn n_tables(&self) -> u16 {
         match self.route {
             Route::AnyNode => self.n_nodes,
@@ -96,13 +96,13 @@ impl Routing {
     }
 }
 
-/// What became of the requests of a second, or of all.
+/// Request statistics for a second or a longer period.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Count {
     pub n_requests: u32,
-    /// Hops of those that arrived.
+    /// Total hops of the successful requests.
     pub n_hops: u32,
-    /// Requests whose asker's table named a former owner.
+    /// Requests that were first sent to a former owner.
     pub n_wrong: u32,
     pub n_failed: u32,
 }
@@ -115,39 +115,39 @@ impl Count {
         self.n_failed += other.n_failed;
     }
 
-    /// Mean hops of the requests that arrived, in thousandths.
+    /// Returns the mean hops of successful requests, in thousandths.
     pub fn hops_milli(&self) -> u32 {
         let n_arrived = u64::from(self.n_requests - self.n_failed);
         (u64::from(self.n_hops) * 1_000).checked_div(n_arrived).unwrap_or(0) as u32
     }
 
-    /// Wrong first tries of a hundred thousand requests.
+    /// Returns the misrouted requests per hundred thousand.
     pub fn wrong_milli_percent(&self) -> u32 {
         (u64::from(self.n_wrong) * 100_000).checked_div(u64::from(self.n_requests)).unwrap_or(0) as u32
     }
 }
 
-/// How it went.
+/// Result of a routing run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RoutingOutcome {
     pub seconds: Vec<Count>,
     pub total: Count,
-    /// Requests by hops: none took 0, and the last are those that took so many or more.
+    /// Histogram of hop counts. The last bucket includes all higher counts.
     pub by_hops: [u32; HOPS_MAX + 1],
     pub n_moves: u32,
-    /// How often the coordination service was read, or told somebody of a move.
+    /// Number of reads of, and notifications from, the coordination service.
     pub n_table_reads: u32,
 }
 
 impl RoutingOutcome {
-    /// What became of the requests from one second up to another.
+    /// Returns the statistics from second `from_s` up to, but excluding, `to_s`.
     pub fn between(&self, from_s: u32, to_s: u32) -> Count {
         let mut sum = Count::default();
         self.seconds[from_s as usize..to_s as usize].iter().for_each(|count| sum.add(*count));
         sum
     }
 
-    /// A fingerprint of all that happened.
+    /// Returns a short hash of the outcome.
     pub fn fingerprint(&self) -> String {
         let mut hash = Fnv1a::default();
         for count in &self.seconds {
@@ -159,7 +159,7 @@ impl RoutingOutcome {
     }
 }
 
-/// Runs it.
+/// Runs the simulation.
 pub fn run(settings: &Routing) -> RoutingOutcome {
     let mut world = World::new(settings);
     let requests = u32::from(settings.requests_per_s);
@@ -178,19 +178,19 @@ pub fn run(settings: &Routing) -> RoutingOutcome {
     RoutingOutcome { seconds, total, by_hops: world.by_hops, n_moves: world.moves.len() as u32, n_table_reads }
 }
 
-/// A shard got another owner.
+/// A change of a shard's owner.
 struct Move {
     at_ms: u32,
     shard: u16,
     to: u16,
 }
 
-/// What somebody knows.
+/// One machine's copy of the routing table.
 struct Table {
     owners: Vec<u16>,
-    /// How many moves it has taken in.
+    /// Number of moves applied so far.
     n_known: usize,
-    /// When in a period it is read.
+    /// Offset of its polling times within the refresh period.
     phase_ms: u32,
 }
 
@@ -199,9 +199,9 @@ struct World<'a> {
     now_ms: u32,
     owners: Vec<u16>,
     moves: Vec<Move>,
-    /// When the next shard will move.
+    /// Time of the next shard move.
     next_move_ms: u32,
-    /// To whom a node gave a shard last, by node and shard.
+    /// The node that each node last handed each shard to, indexed by node and shard.
     given: Vec<u16>,
     tables: Vec<Table>,
     n_reads_after_errors: u32,
@@ -210,7 +210,7 @@ struct World<'a> {
     asking: Stream,
 }
 
-/// A uniform number below a limit.
+/// Returns a uniformly random number below `limit`.
 fn below(stream: &mut Stream, limit: u16) -> u16 {
     (((stream.next_u64() >> 32) * u64::from(limit)) >> 32) as u16
 }
@@ -240,7 +240,7 @@ impl<'a> World<'a> {
         }
     }
 
-    /// Shards move until then.
+    /// Advances the clock to `now_ms`, performing the moves that are due.
     fn move_until(&mut self, now_ms: u32) {
         self.now_ms = now_ms;
         while self.next_move_ms <= now_ms && self.next_move_ms < MOVES_TO_S * 1_000 {
@@ -270,7 +270,7 @@ impl<'a> World<'a> {
         usize::from(node) * usize::from(self.settings.n_shards) + usize::from(shard)
     }
 
-    /// One request for a random shard, from a random client.
+    /// Routes one request from a random client for a random shard.
     fn request(&mut self) -> Count {
         let asker = usize::from(below(&mut self.asking, self.settings.n_tables()));
         let shard = below(&mut self.asking, self.settings.n_shards);
@@ -296,13 +296,13 @@ impl<'a> World<'a> {
         Count { n_requests: 1, n_hops, n_wrong: u32::from(is_wrong), n_failed: 0 }
     }
 
-    /// Follows a shard from a former owner to the present one; how many hops that takes.
+    /// Follows a shard from a former owner to the current one, and returns the extra hops.
     fn find(&mut self, asker: usize, shard: u16, from: u16) -> u32 {
         let (mut at, mut n_hops) = (from, 0);
         while at != self.owners[usize::from(shard)] {
             at = self.given[self.given_at(at, shard)];
             n_hops += match self.settings.on_wrong_node {
-                // Back to the asker, and to where it was told.
+                // One hop back to the caller, and one to the new address.
                 OnWrongNode::Redirect => 2,
                 _ => 1,
             };
@@ -313,7 +313,7 @@ impl<'a> World<'a> {
         n_hops
     }
 
-    /// Up to when somebody's table has taken in the moves.
+    /// Returns the time up to which a caller's table reflects the moves.
     fn known_ms(&self, asker: usize) -> u32 {
         let Table { phase_ms, .. } = self.tables[asker];
         match u32::from(self.settings.refresh_s) * 1_000 {
@@ -340,7 +340,7 @@ impl<'a> World<'a> {
     }
 }
 
-/// The earlier name of [`RoutingOutcome`].
+/// Deprecated alias of [`RoutingOutcome`].
 #[deprecated(note = "now `RoutingOutcome`")]
 pub type Outcome = RoutingOutcome;
 

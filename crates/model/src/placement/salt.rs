@@ -1,23 +1,22 @@
-//! Hot names spread over several shards by a number that is added to them: salting.
+//! Key salting: spreads a hot name over several shards by adding a number to it.
 //!
-//! The hottest names, by reads and writes together, each become m sub-names, `name#00` to `name#99` at most, which are
-//! placed like any key. What that means depends on the data:
+//! Each of the hottest names, ranked by reads plus writes, is split into m sub-names (at most `name#00` to `name#99`),
+//! which are placed like any other key. The effect depends on the data:
 //!
-//! - Where records change (users, names, own keys), a name is a key. Its record is kept in m parts; each write goes to
-//!   one of them, so writes and bytes are shared out evenly.
-//! - Where records are appended (posts, readings), a name is the first part of a key, such as a user. Each new record
-//!   goes to one sub-name, by turns, and stays whole.
+//! - For mutable records (users, names, imported keys), a name is a key. Its record is split into m parts and each write
+//!   goes to one of them, so writes and bytes are divided evenly.
+//! - For append-only data (posts, readings), a name is the first part of a key, such as a user. New records go whole to
+//!   the sub-names in round-robin order.
 //!
-//! Either way nobody knows which sub-name holds what is looked for, so a read asks all m and puts the answers
-//! together: reads of a salted name are multiplied by m. And every client has to know which names are salted, since for
-//! all others that would be wasted: that list is the book-keeping.
+//! Either way, a read must query all m sub-names and merge the results, so a salted name's reads are multiplied by m. To
+//! avoid that cost for other names, every client needs the list of salted names; this is the bookkeeping overhead.
 //!
-//! The number stands behind the name or in front of it, `07#name`. A hash does not care. A key range does, and neither
-//! helps: `name#00` and `name#99` are neighbours and mostly stay in one shard, and `00#name` to `99#name` come to
-//! shards that no boundary was made for. They part only where boundaries are made again for the requests rather than
-//! for the records, which no strategy here does.
+//! The salt can be a suffix or a prefix (`07#name`), which makes no difference to a hash. With range partitioning neither
+//! helps: `name#00` to `name#99` are adjacent and mostly stay in one shard, and `00#name` to `99#name` fall into a range
+//! that has no boundaries. They would separate only if boundaries followed requests instead of records, which no strategy
+//! here does.
 //!
-//! Left out: moving what is there already when a name becomes hot.
+//! Not modelled: migrating existing records when a name becomes hot.
 
 use std::rc::Rc;
 
@@ -28,24 +27,24 @@ use super::strategy::Placer;
 use super::timestamps::put;
 use crate::job::Job;
 
-/// The most names that are salted.
+/// Maximum number of salted names.
 pub const N_HOT_MAX: u8 = 100;
-/// The most sub-names of one name: two digits, as is usual.
+/// Maximum number of sub-names per name: the usual two digits.
 pub const M_MAX: u16 = 100;
 
-/// Which names are salted, and how.
+/// Salting configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Salting {
-    /// How many of the hottest names, at most [`N_HOT_MAX`].
+    /// Number of hottest names to salt, at most [`N_HOT_MAX`].
     pub n_hot: u8,
-    /// Over how many sub-names each, from 2 to [`M_MAX`].
+    /// Number of sub-names per name, from 2 to [`M_MAX`].
     pub m: u16,
-    /// Where the number stands.
+    /// Position of the salt.
     pub side: Side,
 }
 
-/// Where the number of a sub-name stands.
+/// Position of the salt: suffix or prefix.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Side {
@@ -55,7 +54,7 @@ pub enum Side {
     InFront,
 }
 
-/// A name that is asked for much.
+/// A heavily requested name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct HotName {
@@ -65,16 +64,16 @@ pub struct HotName {
     pub load: Load,
 }
 
-/// What salting comes to.
+/// Result of salting.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Salted {
-    /// The names that were salted, the hottest first: what every client has to know.
+    /// The salted names, hottest first. Every client needs this list.
     pub hot: Vec<HotName>,
-    /// All loads with salted names, in the order of [`super::strategy::Strategy::ALL`].
+    /// Shard loads after salting, in the order of [`super::strategy::Strategy::ALL`].
     pub loads: Vec<ShardLoads>,
 }
 
-/// A name's sub-name in the place of the name, as a part of its key.
+/// Returns `key` with its leading `name` replaced by the sub-name with this number.
 pub fn sub_key(key: &[u8], name: &[u8], number: u16, side: Side) -> Vec<u8> {
     let mut sub_key = Vec::with_capacity(key.len() + 3);
     let mut digits = [0; 2];
@@ -88,7 +87,8 @@ pub fn sub_key(key: &[u8], name: &[u8], number: u16, side: Side) -> Vec<u8> {
     sub_key
 }
 
-/// Salts the hottest names of data whose loads without salt are known; a unit a key, and five for each sub-name.
+/// Starts a job that salts the hottest names, given the unsalted `loads`. Takes one unit of work per key and five per
+/// sub-name.
 pub fn salt(data: &Data, placer: Rc<Placer>, salting: Salting, loads: Vec<ShardLoads>) -> SaltJob {
     let n = data.keys.len();
     let names = Names::of(data.kind);
@@ -110,18 +110,18 @@ pub fn salt(data: &Data, placer: Rc<Placer>, salting: Salting, loads: Vec<ShardL
     }
 }
 
-/// The salting.
+/// Resumable job that finds and salts the hottest names.
 #[derive(Debug)]
 pub struct SaltJob {
     data: Data,
     placer: Rc<Placer>,
     salting: Salting,
     names: Names,
-    /// Requests for each poster, whose keys are not neighbours.
+    /// Requests per posting user, accumulated separately because a user's keys are not adjacent.
     heats: Vec<u64>,
-    /// Requests and number of the hottest names so far, the hottest first.
+    /// Request count and index of the hottest names so far, hottest first.
     hottest: Vec<(u64, u32)>,
-    /// The place of each name among the hottest, or [`COLD`].
+    /// Each name's rank among the hottest, or [`COLD`].
     ranks: Vec<u8>,
     hot: Vec<HotName>,
     loads: Vec<ShardLoads>,
@@ -134,14 +134,14 @@ const COLD: u8 = u8::MAX;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Step {
-    /// The hottest names are looked for.
+    /// Finds the hottest names.
     Heat,
-    /// Their records are moved to sub-names.
+    /// Moves their records to sub-names.
     Move,
     Done,
 }
 
-/// What names are numbered by.
+/// The way keys are grouped into names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Names {
     Keys,
@@ -212,7 +212,7 @@ impl SaltJob {
             Names::Keys => self.offer(requests, number),
             Names::Posters => self.heats[number as usize] += requests,
             Names::Moments => {
-                // The readings of a moment are neighbours: it is offered with the last of them.
+                // A timestamp's readings are adjacent, so offer it at the last of them.
                 let first = number * N_SENSORS;
                 let is_last = at == first + N_SENSORS - 1 || at + 1 == self.data.keys.len() as u32;
                 if is_last {
@@ -225,7 +225,7 @@ impl SaltJob {
         1
     }
 
-    /// Takes a name among the hottest if it belongs there; of equals, the earlier.
+    /// Inserts a name into the top list if it qualifies. On a tie the earlier name wins.
     fn offer(&mut self, requests: u64, number: u32) {
         let n_hot = usize::from(self.salting.n_hot);
         let is_cool = self.hottest.len() == n_hot && self.hottest[n_hot - 1].0 >= requests;
@@ -258,7 +258,7 @@ impl SaltJob {
         }
     }
 
-    /// Puts a record of a hot name on its sub-names instead.
+    /// Moves a record of a hot name to its sub-names. Returns the units of work used.
     fn spread(&mut self, at: u32) -> u32 {
         let rank = self.ranks[self.number(at) as usize];
         if rank == COLD {
@@ -282,7 +282,8 @@ impl SaltJob {
                 _ => Load { reads: load.reads, ..Load::default() },
             };
             let sub_key = sub_key(key, name, number, self.salting.side);
-            // Chance throws every sub-key anew, so each has a number of its own, above those of all keys.
+            // Random placement depends on the key's index, so give each sub-key its own index beyond those of the real
+            // keys.
             let thrown = at + (u32::from(number) + 1) * self.data.keys.len() as u32;
             for (loads, shard) in self.loads.iter_mut().zip(self.placer.shards_of(thrown, &sub_key)) {
                 loads.shards[shard as usize] += part;
@@ -292,7 +293,7 @@ impl SaltJob {
     }
 }
 
-/// What one of m parts of a record has: an even share of its bytes and writes, and all of its reads.
+/// Returns the load of one of a record's `m` parts: an even share of its bytes and writes, and all of its reads.
 fn part(load: Load, m: u16, number: u16) -> Load {
     let (m, number) = (u64::from(m), u64::from(number));
     let share = |total: u64| total / m + u64::from(number < total % m);

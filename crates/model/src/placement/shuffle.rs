@@ -1,15 +1,14 @@
-//! The numbers below n in another order, without a list of them: a Feistel network with a walk along its cycles.
+//! Seeded pseudo-random permutation of 0..n in constant memory: a Feistel network with cycle walking.
 //!
-//! A Feistel network of four rounds is a permutation of all pairs of h bits, whatever its round function is (Luby and
-//! Rackoff 1988); h is the least with 2^2h ≥ n. A result that is not below n goes through it again until it is: that
-//! is a permutation of the numbers below n (Black and Rogaway 2002), and takes fewer than four turns on average. It is
-//! not meant to resist an attacker.
+//! A four-round Feistel network permutes pairs of h-bit values for any round function (Luby and Rackoff 1988); h is the
+//! smallest with 2^2h ≥ n. A result that is not below n is fed through again until it is. This gives a permutation of
+//! 0..n (Black and Rogaway 2002) in fewer than four passes on average. It is not cryptographically secure.
 
 use rand_xoshiro::rand_core::Rng;
 
 use crate::prng;
 
-/// An order of the numbers below n that depends on a seed.
+/// A seeded permutation of the numbers below n.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Shuffle {
     n: u32,
@@ -18,14 +17,14 @@ pub struct Shuffle {
 }
 
 impl Shuffle {
-    /// An order of the numbers below `n`, at least 1, for a seed and a purpose.
+    /// Creates a permutation of the numbers below `n` (at least 1) for a seed and a purpose label.
     pub fn new(n: u32, seed: u64, purpose: &str) -> Shuffle {
         let mut stream = prng::stream(seed, "shuffle", purpose);
         let bits = u32::BITS - n.saturating_sub(1).leading_zeros();
         Shuffle { n: n.max(1), half_bits: bits.div_ceil(2).max(1), keys: [0; 4].map(|_: u64| stream.next_u64()) }
     }
 
-    /// The number at a place of this order; places begin again after n.
+    /// Returns the number at an index, taken modulo n.
     pub fn at(&self, place: u32) -> u32 {
         let mut number = self.turn(place % self.n);
         while number >= u64::from(self.n) {
@@ -34,7 +33,7 @@ impl Shuffle {
         number as u32
     }
 
-    /// The whole order, or its beginning.
+    /// Iterates over the permutation.
     pub fn iter(self) -> impl Iterator<Item = u32> {
         (0..self.n).map(move |place| self.at(place))
     }

@@ -1,79 +1,77 @@
-//! How many shards: what one weighs, how long it takes to move one or to make up for a lost node, and what having them
-//! costs.
+//! Shard sizing: how the number of shards affects their size, move time, recovery time and memory overhead.
 //!
-//! Everything follows from a few numbers that are settings, by these rules. All shards have the same size. Nodes have
-//! the same number of shards, or one more. A node sends or receives so many bytes a second, and every byte of a shard
-//! goes over once. A lost node's shards are made again from copies on the others, which share them out as wholes and
-//! work at the same time, so it takes as long as the node that takes most; alone, a node has to be filled by itself.
-//! Each shard costs its node the same memory, however little is in it.
+//! All shards have the same size, and nodes' shard counts differ by at most one. A node has a fixed bandwidth, and each
+//! byte of a shard is transferred once. A lost node's shards are rebuilt in parallel from replicas, whole shards at a
+//! time, so recovery takes as long as the busiest of the other nodes. A single node must be refilled on its own. Each
+//! shard has a fixed memory overhead, however small it is.
 //!
-//! With a *fixed* number, shards grow with the data. With *dynamic* splitting, a shard that would grow beyond a size is
-//! split in two halves, beginning with a single one; data that grows evenly then lies in 2^k shards, with the least k
-//! for which they are small enough. HBase splits at 10 GB by default.
+//! With a *fixed* number of shards, shards grow with the data. With *dynamic* partitioning, there is initially one
+//! shard, and a shard splits in half when it exceeds a size limit. Evenly growing data then occupies 2^k shards, for
+//! the smallest k that keeps them within the limit. HBase splits at 10 GB by default.
 //!
-//! The memory of a shard differs between systems: HBase's reference guide counts 2 MB for each column family, and the
-//! OpenSearch lens of AWS's Well-Architected Framework (AOSPERF01-BP01) asks for no more than 25 shards for each GiB of
-//! heap, which is 41 MiB, and for shards of 10 to 50 GiB.
+//! The memory overhead varies between systems. HBase's reference guide counts 2 MB per column family. The OpenSearch
+//! lens of AWS's Well-Architected Framework (AOSPERF01-BP01) recommends at most 25 shards per GiB of heap, which is 41
+//! MiB each, and shards of 10 to 50 GiB.
 //!
-//! Left out: disks, compression, traffic that goes on meanwhile, and shards of different sizes.
+//! Not modelled: disks, compression, concurrent traffic, and shards of different sizes.
 
 use crate::tick::Tick;
 
-/// Bytes at which HBase splits a shard by default: 10 GB.
+/// HBase's default split size: 10 GB.
 pub const SPLIT_BYTES: u64 = 10_000_000_000;
-/// Bytes of memory for each shard: a setting, of the size that AWS's advice comes to.
+/// Assumed memory overhead per shard in bytes, roughly what AWS's advice implies.
 pub const SHARD_MEMORY: u64 = 40_000_000;
-/// How many times the data is when it has grown.
+/// Growth factor applied by [`Sizing::grown`].
 pub const GROWTH: u64 = 100;
 
-/// What the size of shards follows from.
+/// Inputs of a sizing calculation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sizing {
-    /// Bytes of all data.
+    /// Total data size, in bytes.
     pub bytes: u64,
-    /// How many nodes there are, at least 1.
+    /// Number of nodes, at least 1.
     pub n_nodes: u32,
-    /// Bytes a second that a node sends or receives, at least 1.
+    /// Bandwidth of a node in bytes per second, at least 1.
     pub bandwidth: u64,
-    /// Bytes of memory that each shard costs.
+    /// Memory overhead per shard, in bytes.
     pub shard_memory: u64,
 }
 
-/// What some number of shards comes to.
+/// Sizes, times and overheads that result from a number of shards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sized {
-    /// How many shards there are.
+    /// Number of shards.
     pub n_shards: u64,
-    /// Bytes of one, rounded up.
+    /// Size of one shard in bytes, rounded up.
     pub shard_bytes: u64,
-    /// How many shards a node has at most.
+    /// Number of shards on the fullest node.
     pub n_shards_each: u64,
-    /// How many nodes have any.
+    /// Number of nodes that have a shard.
     pub n_nodes_busy: u64,
-    /// Bytes on the node that has most.
+    /// Bytes on the fullest node.
     pub node_bytes: u64,
-    /// How long it takes to move one shard.
+    /// Time to move one shard.
     pub move_time: Tick,
-    /// How long it takes to make up for the loss of the node that has most.
+    /// Time to recover from losing the fullest node.
     pub recovery_time: Tick,
-    /// Bytes of memory that all shards cost.
+    /// Memory overhead of all shards, in bytes.
     pub memory: u64,
-    /// Bytes of memory that shards cost the node that has most.
+    /// Memory overhead on the fullest node, in bytes.
     pub node_memory: u64,
 }
 
 impl Sizing {
-    /// The same with [`GROWTH`] times the data.
+    /// Returns the same inputs with [`GROWTH`] times the data.
     pub fn grown(self) -> Sizing {
         Sizing { bytes: self.bytes.saturating_mul(GROWTH), ..self }
     }
 
-    /// With a fixed number of shards, at least 1.
+    /// Computes the sizes for a fixed number of shards, at least 1.
     pub fn fixed(self, n_shards: u32) -> Sized {
         self.with(u64::from(n_shards).max(1))
     }
 
-    /// With shards that are split when they would be larger than so many bytes, at least 1.
+    /// Computes the sizes for shards that split above `split_bytes`, at least 1.
     pub fn dynamic(self, split_bytes: u64) -> Sized {
         let n_needed = self.bytes.div_ceil(split_bytes.max(1)).max(1);
         self.with(n_needed.checked_next_power_of_two().unwrap_or(n_needed))

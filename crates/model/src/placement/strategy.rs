@@ -1,19 +1,17 @@
-//! Which shard a key belongs to, by five strategies.
+//! Five partitioning strategies that map keys to shards.
 //!
-//! - *Fixed key ranges*: boundaries are made before there is any data, in even steps over the space of possible keys
-//!   ([`Space`]). What the keys really are does not matter, so one range may get all of them.
-//! - *Adapted key ranges*: boundaries are the quantiles of a sample of up to [`SAMPLE_MAX`] of the keys that are there
-//!   now, chosen by seed; of fewer keys, all. They are as even as the sample is good, and say nothing about the keys to
-//!   come.
-//! - *Hash*: shard i of S has the hashes from i/S to (i + 1)/S of all 2^64. That is also what a database does that
-//!   gives each shard a range of hashes.
-//! - *At random*: each key is thrown on some shard when it is written. Nothing about the key tells which, so whoever
-//!   looks for it has to ask all nodes.
-//! - *Compound key*: the hash of the first part of the key, up to its first `/` (all of it where there is none);
-//!   within its shard, keys stand in order. This is Cassandra's compromise.
+//! - *Fixed key ranges*: boundaries divide the space of possible keys ([`KeySpace`]) evenly, before any data is seen. One
+//!   range may therefore get all the keys.
+//! - *Adapted key ranges*: boundaries are the quantiles of a seeded sample of up to [`SAMPLE_MAX`] existing keys, since
+//!   sorting a million keys in one go would block the page. They are as even as the sample allows, but only for the
+//!   current keys.
+//! - *Hash*: shard i of S owns the hashes from i/S to (i + 1)/S of the 2^64 range (hash-range partitioning).
+//! - *Random*: each key goes to a random shard when it is written, so a lookup has to query all nodes.
+//! - *Compound key*: only the part before the first `/` (or the whole key, if there is none) is hashed, and keys are
+//!   sorted within the shard. This is Cassandra's compromise.
 //!
-//! In every strategy a shard keeps its own keys in order, so a node that is asked finds what it has without reading the
-//! rest. Shards come to nodes in blocks of neighbours, each node as many as its weight asks for ([`Nodes`]).
+//! Under every strategy a shard keeps its keys sorted, so a node finds its matches without a full scan. Shards are
+//! assigned to nodes in contiguous blocks, in proportion to the nodes' weights ([`Nodes`]).
 
 use std::ops::Range;
 
@@ -25,50 +23,50 @@ use super::shuffle::Shuffle;
 use super::timestamps::{self, YEAR_S};
 use crate::prng::{self, Fnv1a};
 
-/// The most shards.
+/// Maximum number of shards.
 pub const N_SHARDS_MAX: u32 = 4096;
-/// The most keys that adapted boundaries are made from.
+/// Maximum sample size for adapted boundaries.
 pub const SAMPLE_MAX: u32 = 10_000;
 
-/// How keys come to shards.
+/// A partitioning strategy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Strategy {
-    /// Key ranges with boundaries that were made without looking at the data.
+    /// Key ranges with boundaries chosen without looking at the data.
     RangeFixed,
     /// Key ranges with boundaries at the quantiles of the data.
     RangeAdapted,
     /// Ranges of the key's hash.
     Hash,
-    /// No rule: a key is wherever it was put.
+    /// Random placement, independent of the key.
     Random,
     /// Ranges of the hash of the key's first part.
     Compound,
 }
 
-/// The space of possible keys, as it is known before there is any.
+/// The space of possible keys, as known before any data exists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Space {
     /// `user-00000000` to `user-99999999`: a hundred million ids.
     UserIds,
-    /// Three letters from a to z in even steps, as an encyclopaedia without a look at the language.
+    /// Three letters from a to z, ignoring letter frequencies.
     Letters,
     /// `user-0000` to `user-9999`.
     Posters,
     /// The year 2026, in seconds.
     Year,
-    /// Two bytes from space to `~`, the printable characters: nothing is known of people's own keys.
+    /// Two printable ASCII bytes, for imported keys about which nothing is known.
     Printable,
 }
 
 impl Strategy {
-    /// All of them.
+    /// All strategies.
     pub const ALL: [Strategy; 5] =
         [Strategy::RangeFixed, Strategy::RangeAdapted, Strategy::Hash, Strategy::Random, Strategy::Compound];
 }
 
 impl Space {
-    /// The space of a kind of keys, or of people's own.
+    /// Returns the key space for a kind of data, or for imported keys if `kind` is `None`.
     pub fn of(kind: Option<DataKind>) -> Space {
         match kind {
             Some(DataKind::Users) => Space::UserIds,
@@ -79,7 +77,7 @@ impl Space {
         }
     }
 
-    /// The first key of each shard but the first, in even steps.
+    /// Returns evenly spaced boundaries: the first key of every shard except the first.
     pub fn boundaries(self, n_shards: u32) -> Keys {
         let mut boundaries = Keys::with_capacity(n_shards as usize, 20);
         (1..n_shards).for_each(|shard| {
@@ -88,7 +86,7 @@ impl Space {
         boundaries
     }
 
-    /// The key that `part` of `all` parts of the space lie before.
+    /// Returns the key at the fraction `part / all` of the space.
     fn at(self, part: u64, all: u64) -> Vec<u8> {
         let numbered = |text: &[u8], n_digits: usize, size: u64| {
             let mut key = text.to_vec();
@@ -109,24 +107,24 @@ impl Space {
     }
 }
 
-/// Where keys belong, by all strategies over the same number of shards.
+/// Maps keys to shards under every strategy, for one number of shards.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Placer {
     n_shards: u32,
     fixed: Boundaries,
     adapted: Boundaries,
-    /// What chance starts from.
+    /// Seed for random placement.
     random: u64,
 }
 
 impl Placer {
-    /// How many shards there are.
+    /// Returns the number of shards.
     pub fn n_shards(&self) -> u32 {
         self.n_shards
     }
 
-    /// The shard of a key that stands at a place among the keys; only [`Strategy::Random`] looks at the place.
+    /// Returns the shard of the key with index `at`. Only [`Strategy::Random`] uses the index.
     pub fn shard_of(&self, strategy: Strategy, at: u32, key: &[u8]) -> u32 {
         match strategy {
             Strategy::RangeFixed => self.fixed.shard_of(key),
@@ -137,14 +135,14 @@ impl Placer {
         }
     }
 
-    /// The same for all strategies, in the order of [`Strategy::ALL`]: the key is hashed once.
+    /// Returns the key's shard under each of [`Strategy::ALL`], hashing it only once.
     pub fn shards_of(&self, at: u32, key: &[u8]) -> [u32; 5] {
         let (whole, first) = hashes(key);
         let (fixed, adapted) = (self.fixed.shard_of(key), self.adapted.shard_of(key));
         [fixed, adapted, self.part(whole), self.thrown(at), self.part(first)]
     }
 
-    /// The first key of each shard but the first; `None` where shards are not key ranges.
+    /// Returns the first key of every shard except the first, or `None` unless the strategy uses key ranges.
     pub fn boundaries(&self, strategy: Strategy) -> Option<&Keys> {
         match strategy {
             Strategy::RangeFixed => Some(&self.fixed.keys),
@@ -153,14 +151,14 @@ impl Placer {
         }
     }
 
-    /// The shard that has a hash in its range: hash · S / 2^64, rounded down.
+    /// Returns the shard whose range contains a hash: ⌊hash · S / 2^64⌋.
     fn part(&self, hash: u64) -> u32 {
-        // In two halves, which is exact: a product of 128 bits is slow in a browser.
+        // Multiply in two halves, which is exact; 128-bit multiplication is slow in WebAssembly.
         let (n, low) = (u64::from(self.n_shards), hash & u64::from(u32::MAX));
         (((hash >> 32) * n + ((low * n) >> 32)) >> 32) as u32
     }
 
-    /// Where chance threw the key with this number: SplitMix64's n-th number.
+    /// Returns the random shard for a key index, derived from a SplitMix64-style counter.
     fn thrown(&self, at: u32) -> u32 {
         let mut hash = Fnv1a::default();
         hash.word(self.random.wrapping_add(u64::from(at).wrapping_mul(0x9e37_79b9_7f4a_7c15)));
@@ -168,7 +166,7 @@ impl Placer {
     }
 }
 
-/// The hash of a key, and that of its first part; both as [`super::hash::of`] gives them, in one pass.
+/// Returns the hashes of a key and of its first part, as [`super::hash::hash_key`] would, in one pass.
 fn hashes(key: &[u8]) -> (u64, u64) {
     let mut hash = Fnv1a::default();
     let Some(end) = key.iter().position(|&byte| byte == b'/') else {
@@ -181,9 +179,9 @@ fn hashes(key: &[u8]) -> (u64, u64) {
     (hash.mixed(), first)
 }
 
-/// Boundaries of key ranges, ready for search.
+/// Key range boundaries, prepared for binary search.
 ///
-/// They often share their beginning, so what follows it is compared first, as one number of eight bytes.
+/// Boundaries often share a prefix, so the search compares the next eight bytes as one integer first.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 struct Boundaries {
@@ -193,14 +191,14 @@ struct Boundaries {
 }
 
 impl Boundaries {
-    /// Of keys in order.
+    /// Prepares sorted boundary keys.
     fn new(keys: Keys) -> Boundaries {
         let n_shared = n_shared(&keys);
         let words = keys.iter().map(|key| word(key, n_shared)).collect();
         Boundaries { keys, n_shared, words }
     }
 
-    /// How many boundaries the key is not before.
+    /// Returns the number of boundaries at or before the key.
     fn shard_of(&self, key: &[u8]) -> u32 {
         if self.words.is_empty() {
             return 0;
@@ -218,14 +216,14 @@ impl Boundaries {
     }
 }
 
-/// How many bytes all keys begin with alike, which need not be in order.
+/// Returns the length of the keys' common prefix. The keys need not be sorted.
 fn n_shared(keys: &Keys) -> usize {
     let Some(first) = (!keys.is_empty()).then(|| keys.get(0)) else { return 0 };
     let n_alike = |key: &[u8]| first.iter().zip(key).take_while(|(left, right)| left == right).count();
     keys.iter().map(n_alike).min().unwrap_or(0)
 }
 
-/// The eight bytes from a place on, as a number in the same order; where there are fewer, zeros.
+/// Returns the eight bytes at `from` as a big-endian integer, padded with zeros.
 fn word(key: &[u8], from: usize) -> u64 {
     let mut bytes = [0; 8];
     let tail = key.get(from..).unwrap_or(&[]);
@@ -234,9 +232,9 @@ fn word(key: &[u8], from: usize) -> u64 {
     u64::from_be_bytes(bytes)
 }
 
-/// Makes the boundaries for these keys; `kind` is `None` for people's own.
+/// Builds a [`Placer`] for these keys; `kind` is `None` for imported keys.
 ///
-/// That is done in one go, whatever the number of keys: a sample is sorted and no more.
+/// This is not a resumable job, since it sorts only a sample of bounded size.
 pub fn placer(keys: &Keys, kind: Option<DataKind>, n_shards: u32, seed: u64) -> Placer {
     let n_shards = n_shards.clamp(1, N_SHARDS_MAX);
     let fixed = Boundaries::new(Space::of(kind).boundaries(n_shards));
@@ -244,7 +242,7 @@ pub fn placer(keys: &Keys, kind: Option<DataKind>, n_shards: u32, seed: u64) -> 
     Placer { n_shards, fixed, adapted, random: prng::stream(seed, "placement", "random").next_u64() }
 }
 
-/// Up to [`SAMPLE_MAX`] of the keys, in order.
+/// Returns a sorted sample of up to [`SAMPLE_MAX`] keys.
 fn sample(keys: &Keys, seed: u64) -> Keys {
     let n = keys.len() as u32;
     let mut sample = Keys::with_capacity(n.min(SAMPLE_MAX) as usize, 32);
@@ -263,10 +261,10 @@ fn sample(keys: &Keys, seed: u64) -> Keys {
     sorted
 }
 
-/// A key of the sample: what follows the shared beginning, and its place.
+/// A sampled key's sort prefix and index.
 type Sampled = (u64, u32);
 
-/// Sorts by heap (Williams 1964): what the standard library has is quicker and several times the code.
+/// Heapsort (Williams 1964). The standard library's sort is faster but several times larger in the wasm bundle.
 fn sort(items: &mut [Sampled], is_before: &dyn Fn(Sampled, Sampled) -> bool) {
     let sink = |items: &mut [Sampled], from: usize| {
         let mut at = from;
@@ -289,7 +287,7 @@ fn sort(items: &mut [Sampled], is_before: &dyn Fn(Sampled, Sampled) -> bool) {
     }
 }
 
-/// What parts keys in order into so many equal shards: the first key of each but the first.
+/// Returns the boundaries that divide sorted keys into `n_shards` equal shards.
 fn quantiles(sorted: &Keys, n_shards: u32) -> Keys {
     let mut quantiles = Keys::with_capacity(n_shards as usize, 32);
     if !sorted.is_empty() {
@@ -300,20 +298,20 @@ fn quantiles(sorted: &Keys, n_shards: u32) -> Keys {
     quantiles
 }
 
-/// Nodes n0, n1 … and how much each should take.
+/// The weighted nodes n0, n1 … of a cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Nodes {
     weights: Vec<u16>,
-    /// The sum of the weights before each node, and of all.
+    /// Prefix sums of the weights, ending with the total.
     sums: Vec<u64>,
 }
 
 impl Nodes {
-    /// The most nodes.
+    /// Maximum number of nodes.
     pub const N_MAX: usize = 1000;
 
-    /// Nodes with these weights, the first [`Nodes::N_MAX`]; if none has any, all weigh the same, and there is one at
-    /// least.
+    /// Creates nodes from the first [`Nodes::N_MAX`] weights. If all weights are 0 they become 1, and there is always
+    /// at least one node.
     pub fn new(weights: &[u16]) -> Nodes {
         let mut weights = weights[..weights.len().min(Nodes::N_MAX)].to_vec();
         if weights.iter().all(|&weight| weight == 0) {
@@ -324,33 +322,33 @@ impl Nodes {
         Nodes { weights, sums }
     }
 
-    /// So many nodes that take the same.
+    /// Creates `n` nodes of equal weight.
     pub fn equal(n: u16) -> Nodes {
         Nodes::new(&vec![1; n.into()])
     }
 
-    /// How many there are.
+    /// Returns the number of nodes.
     pub fn n(&self) -> usize {
         self.weights.len()
     }
 
-    /// How much each should take.
+    /// Returns each node's weight.
     pub fn weights(&self) -> &[u16] {
         &self.weights
     }
 
-    /// The sum of all weights, above 0.
+    /// Returns the total weight, which is positive.
     pub fn weight(&self) -> u64 {
         self.sums[self.weights.len()]
     }
 
-    /// The shards of a node, of so many: a block, of which two nodes of the same weight differ by one shard at most.
+    /// Returns a node's contiguous block of shards. Nodes of equal weight differ by at most one shard.
     pub fn shards_of(&self, node: usize, n_shards: u32) -> Range<u32> {
         let start = |node: usize| (u64::from(n_shards) * self.sums[node] / self.weight()) as u32;
         start(node)..start(node + 1)
     }
 
-    /// The node that has a shard, of so many.
+    /// Returns the node that owns a shard.
     pub fn node_of(&self, shard: u32, n_shards: u32) -> usize {
         (0..self.n()).find(|&node| self.shards_of(node, n_shards).contains(&shard)).unwrap_or(0)
     }
@@ -451,7 +449,8 @@ mod tests {
                 keys.iter().filter(|key| placer.shard_of(Strategy::RangeAdapted, 0, key) == shard).count()
             };
             assert!((0..16).all(|shard| n_in(&keys, &placer, shard) == 625), "{kind:?}");
-            // The share of a shard from 10,000 sampled keys scatters by √(1/16·15/16/10,000) or 3.9 % of it.
+            // With 10,000 sampled keys, a shard's share has a standard deviation of √(1/16·15/16/10,000), or 3.9 % of
+            // it.
             let (keys, placer) = of(kind, 64_000, 16);
             assert!((0..16).all(|shard| n_in(&keys, &placer, shard).abs_diff(4000) < 640), "{kind:?}");
         }

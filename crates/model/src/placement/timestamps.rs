@@ -1,19 +1,20 @@
-//! Moments of the year 2026 as keys hold them, `2026-03-14T09:26:53`: their order as text is their order in time.
+//! ISO 8601 timestamps in the year 2026 for generated keys, such as `2026-03-14T09:26:53`. They sort chronologically as
+//! text.
 //!
-//! Left out: other years, time zones and leap seconds, which no key of ours has.
+//! Other years, time zones and leap seconds are not supported, since no generated key needs them.
 
-/// Seconds of a day.
+/// Seconds in a day.
 pub const DAY_S: u32 = 86_400;
-/// Seconds of a week.
+/// Seconds in a week.
 pub const WEEK_S: u32 = 7 * DAY_S;
-/// Seconds of the year 2026.
+/// Seconds in the year 2026.
 pub const YEAR_S: u32 = 365 * DAY_S;
-/// Bytes of a moment's text.
+/// Length of a timestamp, in bytes.
 pub const TEXT_BYTES: usize = 19;
 
 const MONTH_DAYS: [u32; 12] = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
 
-/// The text of a moment, in seconds since the year began; one after the year's end is taken as its last second.
+/// Formats the seconds since the start of the year as a timestamp, clamped to the year's last second.
 pub fn text(second: u32) -> [u8; TEXT_BYTES] {
     let second = second.min(YEAR_S - 1);
     let (mut day, mut month) = (second / DAY_S, 0);
@@ -30,7 +31,7 @@ pub fn text(second: u32) -> [u8; TEXT_BYTES] {
     text
 }
 
-/// Writes a number into all of these places, with zeros in front; what does not fit is left out in front.
+/// Fills `digits` with a zero-padded decimal number, dropping leading digits that do not fit.
 pub(super) fn put(digits: &mut [u8], number: u32) {
     let mut left = number;
     for digit in digits.iter_mut().rev() {

@@ -1,32 +1,32 @@
-//! CASPaxos: a majority agrees on each change of a value, with no leader and no log (Rystsov, "CASPaxos: Replicated
-//! State Machines without logs", 2018).
+//! CASPaxos: leaderless, log-free consensus on each change of a register (Rystsov, "CASPaxos: Replicated State Machines
+//! without logs", 2018).
 //!
-//! Any replica coordinates, in two rounds. It first asks all to promise a ballot, a number above those it knows:
-//! `Prepare x 3.r0`. Who promises refuses lower ballots from then on, and says what it accepted last. Once a majority
-//! has promised, the coordinator applies the client's change to the newest of those values and asks all to accept the
-//! result under its ballot: `Accept x=7`. Once a majority has accepted it, it is *chosen*: every later majority has a
-//! member that tells of it. A read is the change that changes nothing. It takes both rounds, for the value that it
-//! found may be accepted by a minority only, and would be lost again had the read not had it chosen.
+//! Any replica can act as proposer, in two phases. In the prepare phase it sends a ballot higher than any it knows:
+//! `Prepare x 3.r0`. An acceptor that promises it rejects lower ballots from then on, and reports the value it last
+//! accepted. With promises from a majority, the proposer applies the client's change to the value with the highest
+//! ballot and starts the accept phase: `Accept x=7`. Once a majority has accepted the value it is *chosen*, since every
+//! later majority contains an acceptor that reports it. A read is the identity change. It needs both phases, because
+//! the value it finds may have been accepted by only a minority and could otherwise still be lost.
 //!
-//! Whoever meets a higher ballot says so, and the coordinator tries again with one above that after a random pause:
-//! two coordinators may outbid each other for long, yet never choose two values under one ballot. A coordinator is
-//! among its own acceptors and promises before it sends, and a promise outlives a crash: so it uses no ballot twice.
-//! It serves the requests for one key one after another, since they would only outbid each other.
+//! An acceptor that has promised a higher ballot replies `Nack`, and the proposer retries above that ballot after a
+//! random backoff. Duelling proposers may preempt each other for a long time, but never choose two values under one
+//! ballot. A proposer is one of its own acceptors and makes its durable promise before sending, so it never reuses a
+//! ballot. It serialises its requests for each key, which would otherwise preempt each other.
 //!
-//! **At most once.** A try that was outbid may have had its value accepted somewhere, and another coordinator may have
-//! found it there, had it chosen and built on it. So the value travels with a note for each client: its latest change
-//! of the key and the answer to it. A new try that finds its own operation there is done, and answers as the note says,
-//! not as any try of its own thought. One that finds a later operation of its client ends without an answer: the
-//! client has gone on (Ongaro, "Consensus: Bridging Theory and Practice", 2014, section 6.3). Declined withdrawals are
-//! noted too, or a copy of the request might find the money there.
+//! **At-most-once execution.** A preempted attempt's value may have been accepted somewhere, then chosen and built on
+//! by another proposer. The register therefore carries a session record for each client: its latest change to the key
+//! and the response. A retry that finds its own operation there returns the recorded response, not one computed by any
+//! of its own attempts. A retry that finds a later operation of the same client ends without a response, because the
+//! client has moved on (Ongaro, "Consensus: Bridging Theory and Practice", 2014, section 6.3). Declined withdrawals are
+//! recorded too, or a duplicate of the request might succeed later.
 //!
-//! **What may surprise.** What one acceptor holds is accepted and not yet chosen: the state table may show a value that
-//! no read will ever return, or one that a client was told had failed and that a later read has chosen. A value can be
-//! chosen while its coordinator does not know it. A request is refused for certain only if none of its values was
-//! ever sent; a coordinator remembers durably that it sent one.
+//! **Accepted is not chosen.** The state table shows each acceptor's accepted value. It may be one that no read will
+//! ever return, or one whose write was reported as failed and that a later read caused to be chosen. A value can be
+//! chosen without its proposer knowing. A request is definitely refused only if none of its values was ever sent, which
+//! the proposer records durably.
 //!
-//! Left out: changes of the membership, removing keys, the shortcut of one round for a coordinator that goes on with
-//! its ballot, and reads without the second round.
+//! Not implemented: membership changes, key deletion, the one-round-trip optimisation for a proposer that keeps its
+//! ballot, and single-phase reads.
 
 use std::fmt;
 use std::rc::Rc;
@@ -38,36 +38,36 @@ use crate::protocol::{Answer, Holding, Origin, Outbox, Protocol, Request};
 use crate::tick::Tick;
 use crate::version::VersionVector;
 
-/// The protocol's parameters. Every replica of the run is an acceptor.
+/// CASPaxos configuration. Every replica is an acceptor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Consensus {
-    /// How long a coordinator tries before it gives up.
+    /// How long a proposer keeps trying a request.
     pub timeout: Tick,
-    /// The longest pause before the next try; the pause is drawn evenly up to it.
+    /// Maximum backoff before a retry. The backoff is uniformly distributed.
     pub retry_pause_max: Tick,
-    /// The most tries for a request.
+    /// Maximum number of attempts per request.
     pub n_tries_max: u8,
 }
 
-/// The number of a try, unique for each key: higher rounds outbid lower ones, then higher replicas.
+/// A ballot number, unique per key and attempt. Ordered by round, then by replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub struct Ballot {
-    /// From 1; 0 stands for no ballot yet.
+    /// Starts at 1; 0 means no ballot.
     pub round: u32,
     pub replica: u8,
 }
 
-/// The state of a key that acceptors agree on.
+/// The replicated state of one key.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Register {
-    /// The value and the operation that made it; none before the first write.
+    /// The value and the write that produced it; `None` before the first write.
     pub seen: Option<Seen>,
-    /// The latest change of each client.
+    /// Each client's latest change, for deduplication.
     served: Vec<Served>,
 }
 
-/// A change that is done, and what its client is to be told, however often it asks.
+/// A client's latest applied change, with what is needed to repeat its response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Served {
     client: u8,
@@ -76,40 +76,22 @@ struct Served {
     is_declined: bool,
 }
 
-/// What replicas send each other.
+/// A message between a proposer and an acceptor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Message {
-    /// Asks to accept nothing below the ballot any more.
-    Prepare {
-        key: Word,
-        ballot: Ballot,
-    },
-    /// Promises that, and tells what was accepted last and under which ballot.
-    Promise {
-        key: Word,
-        ballot: Ballot,
-        accepted: Ballot,
-        register: Rc<Register>,
-    },
-    /// Asks to accept a value under the ballot.
-    Accept {
-        key: Word,
-        ballot: Ballot,
-        register: Rc<Register>,
-    },
-    Accepted {
-        key: Word,
-        ballot: Ballot,
-    },
-    /// Refuses the ballot, since a higher one is promised.
-    Nack {
-        key: Word,
-        ballot: Ballot,
-        promised: Ballot,
-    },
+    /// Phase 1a: asks the acceptor to reject lower ballots.
+    Prepare { key: Word, ballot: Ballot },
+    /// Phase 1b: promises to do so, and reports the last accepted ballot and value.
+    Promise { key: Word, ballot: Ballot, accepted: Ballot, register: Rc<Register> },
+    /// Phase 2a: asks the acceptor to accept a value under the ballot.
+    Accept { key: Word, ballot: Ballot, register: Rc<Register> },
+    /// Phase 2b: the acceptor has accepted the value.
+    Accepted { key: Word, ballot: Ballot },
+    /// Rejects the ballot because a higher one has been promised.
+    Nack { key: Word, ballot: Ballot, promised: Ballot },
 }
 
-/// What a coordinator decided.
+/// A proposer's decision, for the event log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Note {
     Prepares {
@@ -120,7 +102,7 @@ pub enum Note {
         key: Word,
         value: Option<Value>,
     },
-    /// An earlier try has been chosen meanwhile.
+    /// An earlier attempt of this request has already been applied.
     FindsDone {
         key: Word,
     },
@@ -139,33 +121,33 @@ pub enum Note {
         n_answers: u8,
         n_needed: u8,
     },
-    /// The client has made a later change, so nobody waits for this one.
+    /// The request is dropped because its client has since made a later change.
     Drops {
         key: Word,
     },
 }
 
-/// What a coordinator waits for.
+/// A proposer's timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     GiveUp(OpId),
     Retry(OpId, Ballot),
 }
 
-/// A replica: acceptor of all keys, coordinator of its clients' requests.
+/// A replica: an acceptor for every key and the proposer for its clients' requests.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Replica {
-    /// Durable, by key.
+    /// Durable acceptor state, sorted by key.
     acceptors: Vec<Acceptor>,
-    /// Durable: the latest operation of each client of which a value was sent.
+    /// Durable: each client's latest operation for which an `Accept` was sent.
     proposed: [Option<OpId>; CLIENTS_MAX as usize],
-    /// Volatile, by arrival.
+    /// Volatile: requests in progress, in arrival order.
     proposals: Vec<Proposal>,
-    /// For the checks: what each write was made from, once for each of its tries.
+    /// Write provenance for the checks, with one entry per attempt.
     origins: Vec<Origin>,
 }
 
-/// What a replica promised and accepted for a key.
+/// An acceptor's state for one key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Acceptor {
     key: Word,
@@ -174,31 +156,31 @@ struct Acceptor {
     register: Rc<Register>,
 }
 
-/// A request that a replica coordinates.
+/// A proposer's state for one request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Proposal {
     request: Request,
     phase: Phase,
-    /// Of the current try.
+    /// Ballot of the current attempt.
     ballot: Ballot,
     n_tries: u8,
-    /// A bit for each replica that agreed in this phase.
+    /// Bitmask of the acceptors that have replied positively in this phase.
     agreed: u32,
-    /// The highest ballot that outbid a try.
+    /// The highest ballot reported in a `Nack`.
     met: Ballot,
-    /// Whether the current try was outbid.
+    /// Whether the current attempt has received a `Nack`.
     is_outbid: bool,
-    /// The newest accepted ballot of the promises, and its value; then the value that is proposed.
+    /// The highest accepted ballot among the promises. `register` is its value, and later the proposed value.
     newest: Ballot,
     register: Rc<Register>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Phase {
-    /// Another request for the key comes first.
+    /// Waiting for an earlier request for the same key.
     Queued,
     Preparing,
-    /// With what the client will be told.
+    /// Holds the outcome to send to the client.
     Accepting(Outcome),
 }
 
@@ -218,7 +200,7 @@ impl Protocol for Consensus {
         if replica.proposals.iter().any(|proposal| proposal.request.op == request.op) {
             return;
         }
-        // No timer here keeps the run alive: the client that waits does.
+        // Use background timers: the waiting client already keeps the run alive.
         out.background(self.timeout, Timer::GiveUp(request.op));
         replica.proposals.push(Proposal::new(request.clone()));
         self.start_next(replica, request.key, out);
@@ -251,7 +233,7 @@ impl Protocol for Consensus {
                 let Some(proposal) = replica.proposals.iter_mut().find(is_theirs) else { return };
                 proposal.met = proposal.met.max(*promised);
                 if !std::mem::replace(&mut proposal.is_outbid, true) {
-                    // The try goes on: a majority may still agree before the pause is over.
+                    // The attempt continues, since a majority may still agree before the backoff ends.
                     out.note(Note::Outbid { key: *key, by: *promised });
                     let pause = Tick(1 + out.draw(self.retry_pause_max.0));
                     out.background(pause, Timer::Retry(proposal.request.op, *ballot));
@@ -296,7 +278,7 @@ impl Protocol for Consensus {
         replica.origins.clone()
     }
 
-    /// Without a majority nothing is chosen, and what was chosen before is still what the next majority finds.
+    /// Without a majority nothing new is chosen, and the next majority still finds what was chosen before.
     fn awaited(&self, replicas: &[(Replica, bool)]) -> Vec<Holding> {
         let n_up = replicas.iter().filter(|(_, is_up)| *is_up).count();
         match n_up > replicas.len() / 2 {
@@ -306,14 +288,14 @@ impl Protocol for Consensus {
     }
 }
 
-/// How many replicas have to agree.
+/// Returns the quorum size.
 fn majority(out: &Outbox<Consensus>) -> u8 {
     out.n_replicas / 2 + 1
 }
 
-// The coordinator.
+// The proposer.
 impl Consensus {
-    /// Starts on the oldest request for a key, unless that is going on already.
+    /// Starts the oldest request for a key, unless it is already in progress.
     fn start_next(&self, replica: &mut Replica, key: Word, out: &mut Outbox<Self>) {
         let oldest = replica.proposals.iter().position(|proposal| proposal.request.key == key);
         if let Some(at) = oldest.filter(|at| replica.proposals[*at].phase == Phase::Queued) {
@@ -321,7 +303,7 @@ impl Consensus {
         }
     }
 
-    /// The first round, under a ballot above all that this replica has met.
+    /// Starts phase 1 with a ballot above any that this replica has seen.
     fn prepare(&self, replica: &mut Replica, at: usize, out: &mut Outbox<Self>) {
         let key = replica.proposals[at].request.key;
         let promised = replica.acceptor(key).promised;
@@ -336,7 +318,7 @@ impl Consensus {
         self.ask_all(replica, Message::Prepare { key, ballot }, out);
     }
 
-    /// The second round: what the change makes of the newest value.
+    /// Starts phase 2 by applying the change to the value with the highest accepted ballot.
     fn propose(&self, replica: &mut Replica, at: usize, out: &mut Outbox<Self>) {
         let proposal = &mut replica.proposals[at];
         let (key, client, op) = (proposal.request.key, proposal.request.client, proposal.request.op);
@@ -361,14 +343,14 @@ impl Consensus {
         self.ask_all(replica, Message::Accept { key, ballot, register }, out);
     }
 
-    /// Asks all acceptors, this replica's own first: what it said is durable before anybody hears of it.
+    /// Sends to all acceptors. The local one votes first, so that its vote is durable before any message leaves.
     fn ask_all(&self, replica: &mut Replica, message: Message, out: &mut Outbox<Self>) {
         let own = replica.vote(&message);
         out.peers().for_each(|peer| out.send(peer, message.clone()));
         self.on_message(replica, out.me, &own, out);
     }
 
-    /// The value is chosen.
+    /// Responds to the client once the value is chosen.
     fn conclude(&self, replica: &mut Replica, at: usize, out: &mut Outbox<Self>) {
         let Proposal { request, phase, register, agreed, .. } = replica.proposals.remove(at);
         let (n_accepted, n_replicas) = (agreed.count_ones() as u8, out.n_replicas);
@@ -394,7 +376,7 @@ impl Consensus {
 }
 
 impl Replica {
-    /// The acceptor's answer: a promise, an acceptance, or the higher ballot that forbids both.
+    /// Handles `Prepare` or `Accept` as an acceptor, and returns `Promise`, `Accepted` or `Nack`.
     fn vote(&mut self, message: &Message) -> Message {
         let (Message::Prepare { key, ballot }
         | Message::Accept { key, ballot, .. }
@@ -422,7 +404,7 @@ impl Replica {
         &mut self.acceptors[at]
     }
 
-    /// Where the proposal is that waits for this answer.
+    /// Returns the index of the proposal that is waiting for this reply.
     fn proposal(&self, key: Word, ballot: Ballot, is_accepting: bool) -> Option<usize> {
         self.proposals.iter().position(|proposal| {
             let is_phase = match proposal.phase {
@@ -450,7 +432,7 @@ impl Proposal {
         }
     }
 
-    /// Counts a replica that agrees, and says how many do now; 0 if it had agreed before.
+    /// Records a vote and returns the new count, or 0 for a duplicate.
     fn agrees(&mut self, replica: u8) -> u8 {
         let before = self.agreed;
         self.agreed |= 1 << replica;
@@ -459,22 +441,22 @@ impl Proposal {
 }
 
 impl Register {
-    /// The value, if there is one yet.
+    /// Returns the value, if any.
     pub fn value(&self) -> Option<Value> {
         self.seen.as_ref().map(|seen| seen.value.clone())
     }
 
-    /// Whether the change is in it already.
+    /// Returns whether the operation has already been applied.
     fn has_served(&self, op: OpId) -> bool {
         self.served.iter().any(|served| served.op == op)
     }
 
-    /// Whether a later change of the client is in it.
+    /// Returns whether a later operation of the client has been applied.
     fn is_beyond(&self, client: u8, op: OpId) -> bool {
         self.served.iter().any(|served| served.client == client && served.op > op)
     }
 
-    /// What a request makes of it, and what the client is to be told.
+    /// Applies a request at most once. Returns the new register and the client's outcome.
     fn serve(this: &Rc<Register>, request: &Request) -> (Rc<Register>, Outcome) {
         let Request { op, client, action, .. } = request;
         if *action == Command::Read {
@@ -498,7 +480,7 @@ impl Register {
 
 impl Served {
     fn outcome(&self, action: &Command) -> Outcome {
-        // A plain write tells nothing of what it replaced.
+        // An overwrite does not return the previous value.
         let before = self.before.iter().filter(|_| !matches!(action, Command::Write(_))).cloned().collect();
         if self.is_declined { Outcome::Declined(before) } else { Outcome::Done(before) }
     }
@@ -548,7 +530,7 @@ impl fmt::Display for Note {
     }
 }
 
-/// `x=7`, or `x empty`.
+/// Writes `x=7`, or `x empty`.
 fn write_pair(f: &mut fmt::Formatter<'_>, key: Word, value: Option<&Value>) -> fmt::Result {
     match value {
         Some(value) => write!(f, "{key}={value}"),

@@ -1,53 +1,52 @@
-//! A count to which several leaders add at once, kept so that it can be merged: the number that it started from, and
-//! what each leader has added since.
+//! A counter CRDT for multi-leader replication: a base value plus each leader's net increments.
 //!
-//! Only its own leader changes a part, so that of two versions of a part the newer one has all of the older; merged
-//! counts take the newer version of each part, in whatever order they meet. This is the counter of Shapiro et al. 2011
-//! ("A comprehensive study of convergent and commutative replicated data types"), with one signed part a leader.
+//! Only a leader changes its own entry, so the newer version of an entry includes the older. Merging takes the newer
+//! version of each entry, in any order. This is the counter of Shapiro et al. 2011 ("A comprehensive study of
+//! convergent and commutative replicated data types"), with one signed entry per leader.
 //!
-//! Counts that started from different numbers have nothing in common and cannot be merged.
+//! Counters with different base writes cannot be merged.
 
 use crate::version::Dot;
 
-/// The most leaders that add to a count.
+/// Maximum number of leaders that update a counter.
 pub const LEADERS_MAX: usize = 3;
 
-/// A count in parts.
+/// A mergeable counter with one entry per leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub struct Tally {
-    /// The write that it started from; none if there was none.
+    /// The write that set the base value, if any.
     set_by: Option<Dot>,
     start: i64,
     parts: [Part; LEADERS_MAX],
 }
 
-/// What one leader has added.
+/// One leader's contribution.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 struct Part {
-    /// The number of its last write that changed this.
+    /// Sequence number of the leader's last write to this entry.
     newest: u16,
     sum: i64,
 }
 
 impl Tally {
-    /// A count that starts from a number, and from the write that put something in its place.
+    /// Creates a counter with a base value and the write that set it.
     pub fn from(set_by: Option<Dot>, start: i64) -> Tally {
         Tally { set_by, start, parts: Default::default() }
     }
 
-    /// The number that it comes to.
+    /// Returns the counter's value.
     pub fn value(&self) -> i64 {
         self.parts.iter().fold(self.start, |sum, part| sum.saturating_add(part.sum))
     }
 
-    /// A leader, counted from 0, adds (or takes away) in its write of that number.
+    /// Adds `amount`, which may be negative, to a leader's entry. `seq` is the sequence number of that leader's write.
     pub fn add(&mut self, leader: u8, number: u16, amount: i64) {
         if let Some(part) = self.parts.get_mut(usize::from(leader)) {
             *part = Part { newest: number, sum: part.sum.saturating_add(amount) };
         }
     }
 
-    /// Both in one, if they started from the same.
+    /// Merges two counters, or returns `None` if their base writes differ.
     pub fn merge(mut self, other: &Tally) -> Option<Tally> {
         for (mine, theirs) in self.parts.iter_mut().zip(&other.parts) {
             if theirs.newest > mine.newest {

@@ -1,4 +1,5 @@
-//! The replication protocols, a chapter each.
+//! Replication, consensus and membership protocols, each implementing [`Protocol`](crate::protocol::Protocol) and
+//! documented in its own module.
 
 pub mod caspaxos;
 pub mod counter_crdt;

@@ -1,10 +1,11 @@
-//! Versions of a value, and which of two stays: for protocols in which several replicas take writes.
+//! Versioned values and conflict resolution, for protocols in which several replicas accept writes.
 //!
-//! - *Last write wins*: the later stamp, whatever its writer had seen. Of two concurrent writes one is lost, though
-//!   both were acknowledged; and a clock that runs behind loses to values that its writer had read.
-//! - *Siblings*: a version goes when one comes whose writer had seen it; those that have not seen each other stay. The
-//!   whole set travels together, as dotted version vectors ask (see [`crate::version`]).
-//! - *Merge*: as siblings, and readers get the union where all are sets.
+//! - *Last write wins*: the later timestamp wins, regardless of causality. One of two concurrent writes is lost
+//! although
+//!   both were acknowledged, and a writer with a slow clock loses to values that it had already read.
+//! - *Siblings*: a version is superseded by one whose writer had seen it, and concurrent versions are all kept. The
+//!   whole set is replicated together, as dotted version vectors require (see [`crate::version`]).
+//! - *Merge*: like siblings, but readers get the union if all siblings are sets.
 
 use std::fmt;
 use std::rc::Rc;
@@ -14,56 +15,56 @@ use crate::ids::OpId;
 use crate::protocols::counter_crdt::Tally;
 use crate::version::{Dot, Stamp, VersionVector};
 
-/// What to do with values that do not replace each other.
+/// The conflict resolution strategy for concurrent writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Conflicts {
     LastWriteWins,
     Siblings,
-    /// Siblings whose readers get one value: the union, where all are sets.
+    /// Keeps siblings, but returns their union to readers if all are sets.
     Merge,
 }
 
-/// A value with all that is needed to compare it.
+/// A value with its version metadata.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Version {
     pub value: Value,
-    /// The operation that made it.
+    /// The operation that wrote it.
     pub op: OpId,
     pub dot: Dot,
-    /// What its writer had seen.
+    /// Causal context: the versions that its writer had seen.
     pub past: VersionVector,
     pub stamp: Stamp,
-    /// The parts of a number that can be merged, for protocols that do so.
+    /// The counter CRDT behind the value, in protocols that merge numbers.
     pub tally: Option<Rc<Tally>>,
 }
 
-/// What is held under a key; in messages without copying.
+/// The versions stored under a key, shared with messages without copying.
 pub type Versions = Rc<[Version]>;
 
-/// No versions. All share one, since even an empty [`Rc`] is an allocation.
+/// Returns the empty set of versions. It is shared, because even an empty [`Rc`] allocates.
 pub(crate) fn none() -> Versions {
     thread_local!(static NONE: Versions = Rc::from([]));
     NONE.with(Rc::clone)
 }
 
-/// Their values as text: `7`, `1 and 2`, or `nothing`.
+/// Displays the values of versions as `7`, `1 and 2` or `nothing`.
 pub struct Values<'a>(pub &'a [Version]);
 
 impl Version {
-    /// By stamp; writes of one coordinator in the same microsecond by their number.
+    /// Compares by timestamp. Writes by one coordinator in the same microsecond compare by their dot.
     pub fn is_later_than(&self, other: &Version) -> bool {
         (self.stamp, self.dot.counter) > (other.stamp, other.dot.counter)
     }
 
-    /// The versions that are known to whoever has read this one.
+    /// Returns the causal context of a client that has read this version.
     pub fn vector(&self) -> VersionVector {
         let mut vector = self.past;
         vector.insert(self.dot);
         vector
     }
 
-    /// What the comparison goes by: the stamp where the last write wins, the vector otherwise.
+    /// Formats the metadata that resolves conflicts: the timestamp under last-write-wins, and the vector otherwise.
     pub fn about(&self, conflicts: Conflicts) -> String {
         match conflicts {
             Conflicts::LastWriteWins => self.stamp.to_string(),
@@ -71,14 +72,16 @@ impl Version {
         }
     }
 
-    /// Whether its writer had seen the other.
+    /// Returns whether this version's writer had seen `other`.
     pub fn replaces(&self, other: &Version) -> bool {
         self.past.contains(other.dot)
     }
 }
 
-/// Takes `new` into `versions`; whether that changed them. `on_drop` hears of each new one that lost by its stamp to
-/// one whose writer had not seen it, with the one that stays.
+/// Merges `new` into `versions` and returns whether they changed.
+///
+/// Under last-write-wins, calls `on_drop(winner, loser)` for each new version that loses to one whose writer had not
+/// seen it.
 pub fn absorb(
     versions: &mut Versions,
     new: &[Version],
@@ -105,7 +108,7 @@ pub fn absorb(
                     continue;
                 }
                 let mut kept: Vec<Version> = versions.iter().filter(|held| !version.replaces(held)).cloned().collect();
-                // In the order of operations, so that equal sets are equal wherever they were gathered.
+                // Sort by operation id, so that equal sets compare equal on every replica.
                 let at = kept.iter().position(|held| held.op > version.op).unwrap_or(kept.len());
                 kept.insert(at, version.clone());
                 *versions = kept.into();
@@ -116,7 +119,7 @@ pub fn absorb(
     is_changed
 }
 
-/// What a client that has read these has seen.
+/// Returns the causal context of a client that has read these versions.
 pub fn context(versions: &[Version]) -> VersionVector {
     let mut context = VersionVector::default();
     for version in versions {
@@ -125,7 +128,7 @@ pub fn context(versions: &[Version]) -> VersionVector {
     context
 }
 
-/// The union, where all are sets and there is more than one.
+/// Returns the union if there are several versions and all are sets.
 pub fn merged(versions: &[Version]) -> Option<Value> {
     let mut all = Value::Set(Rc::from([]));
     for version in versions {
@@ -135,7 +138,7 @@ pub fn merged(versions: &[Version]) -> Option<Value> {
     (versions.len() > 1).then_some(all)
 }
 
-/// What a client sees of these versions. Merged ones have one value and all the writes that it comes from.
+/// Returns the values that a client reads. If `merged` is given, every version's write is reported with that value.
 pub fn seen(versions: &[Version], merged: Option<Value>) -> Vec<Seen> {
     let seen =
         |version: &Version| Seen { value: merged.clone().unwrap_or_else(|| version.value.clone()), write: version.op };

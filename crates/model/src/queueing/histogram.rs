@@ -1,25 +1,25 @@
-//! Many durations in little room: counted in buckets whose width grows with the duration, so that a percentile is exact
-//! to a quarter of a per cent, however long the longest is.
+//! Log-linear histogram of durations. Bucket width grows with the duration, so percentiles are accurate to a quarter of
+//! a percent at any scale.
 
 use crate::tick::Tick;
 
-/// Each doubling of the duration has as many buckets as this is a power of two.
+/// Each power of two is divided into 2^`BITS` buckets.
 const BITS: u32 = 8;
 
-/// How many of so many durations were how long.
+/// A histogram of durations.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Times {
     counts: Vec<u32>,
     n: u32,
 }
 
-/// The bucket of a duration in microseconds.
+/// Returns the bucket of a duration in microseconds.
 fn bucket(us: u64) -> usize {
     let shift = us.checked_ilog2().unwrap_or(0).saturating_sub(BITS);
     ((u64::from(shift) << BITS) + (us >> shift)) as usize
 }
 
-/// Where a bucket begins.
+/// Returns a bucket's lower bound.
 fn begin(bucket: usize) -> u64 {
     let bucket = bucket as u64;
     match (bucket >> BITS).saturating_sub(1) {
@@ -29,7 +29,7 @@ fn begin(bucket: usize) -> u64 {
 }
 
 impl Times {
-    /// Counts one.
+    /// Records a duration.
     pub fn add(&mut self, time: Tick) {
         let bucket = bucket(time.0);
         if bucket >= self.counts.len() {
@@ -39,7 +39,7 @@ impl Times {
         self.n += 1;
     }
 
-    /// The duration that so many of a million stay below; in between the ends of a bucket by the straight line.
+    /// Returns a quantile, given in parts per million, interpolating linearly within its bucket.
     pub fn quantile(&self, ppm: u32) -> Tick {
         let wanted = u64::from(self.n) * u64::from(ppm.min(1_000_000));
         let mut below = 0;
@@ -55,7 +55,7 @@ impl Times {
         Tick::ZERO
     }
 
-    /// How many of a million took longer.
+    /// Returns the share of durations longer than `time`, in parts per million.
     pub fn slower_ppm(&self, time: Tick) -> u32 {
         let slower: u64 = self.counts.iter().skip(bucket(time.0) + 1).map(|count| u64::from(*count)).sum();
         (slower * 1_000_000 / u64::from(self.n.max(1))) as u32

@@ -1,19 +1,24 @@
-//! Requests that wait for servers: random arrivals, one queue or several, and a rule for who gets the next request.
+//! Queueing and load-balancing simulation: Poisson arrivals, one or more FIFO queues, and a policy that picks the
+//! queue.
 //!
-//! Nothing here depends on an answer: requests are never sent again, and nobody gives up. So a run needs no queue of
-//! events. Each request goes to a queue, begins when the first of its servers is free, and is done after its work. All
-//! that has to be known is when the servers are free, which is why a million requests take a fraction of a second.
+//! There are no retries or timeouts, so no arrival depends on a response and no event queue is needed. Each request
+//! joins a queue, starts when the first of that queue's servers is free, and finishes after its service time. The
+//! simulation only has to track when servers become free, which makes a million requests cheap.
 //!
 //! ```text
-//! arrivals ──rule──▶ queue 0 ──▶ its servers
-//!                └─▶ queue 1 ──▶ its servers …
+//! arrivals ──policy──▶ queue 0 ──▶ its servers
+//!                  └─▶ queue 1 ──▶ its servers …
 //! ```
 //!
-//! One queue for ten servers is a single queue with ten servers; a queue for each is ten queues with one. Times are
-//! whole microseconds, arrivals are counted in nanoseconds, and three streams of luck (arrivals, work, choices) see to
-//! it that two rules are compared on the same requests. Closed forms stand in [`crate::maths::queueing`].
+//! A shared queue is one queue with ten servers; separate queues are ten queues with one each. Times are whole
+//! microseconds, and arrivals are accumulated in nanoseconds. Arrivals, service times and choices have separate RNG
+//! streams, so policies are compared on the same requests.
 //!
-//! Left out: retries, time-outs, priorities, queues with a limit, and requests that visit several services.
+//! The first tenth of the requests is a warm-up and is not counted. The confidence interval of the mean comes from ten
+//! consecutive batches, because neighbouring requests have correlated waits; tests check that it covers the exact value
+//! for about 95 of 100 seeds. The closed forms are in [`crate::maths::queueing`].
+//!
+//! Not modelled: retries, timeouts, priorities, bounded queues, and requests that visit several services.
 
 mod histogram;
 pub mod rate_limit;
@@ -28,125 +33,126 @@ pub use crate::deprecated::in_queueing::*;
 pub use histogram::Times;
 pub use simulation::Simulation;
 
-/// The most queues, and the most servers of a queue.
+/// Maximum number of queues, and of servers per queue.
 pub const SERVERS_MAX: u16 = 100;
-/// The batches into which a run is divided to see how much its mean varies.
+/// Number of batches for the batch-means confidence interval.
 pub const N_BATCHES: usize = 10;
-/// How many moments of the whole run are kept.
+/// Number of samples of the number of requests in the system.
 pub const N_MOMENTS: usize = 240;
-/// How many clients there are, all alike.
+/// Number of clients, all with the same request rate.
 pub const N_CLIENTS: u64 = 100;
-/// For how many mean services every request is kept, to be drawn.
+/// Length of the window in which every request is recorded for drawing, in mean service times.
 pub const WINDOW_SERVICES: u64 = 100;
 
-/// How much the work of requests varies around its mean.
+/// Distribution of service times.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Work {
-    /// All need the same.
+    /// Deterministic.
     Even,
     /// Exponential: the squared coefficient of variation is 1.
     Random,
-    /// A few need very much (hyperexponential with balanced means): it is 4.
+    /// Hyperexponential with balanced means: the squared coefficient of variation is 4.
     Uneven,
 }
 
-/// Which queue gets the next request.
+/// Load-balancing policy that picks the queue for each request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rule {
-    /// One after the other.
+    /// Round robin.
     Turns,
-    /// The same, but the turn of a slower server comes more rarely.
+    /// Weighted round robin, in which the slow server gets fewer requests.
     Weighted,
-    /// Any, by chance.
+    /// Uniformly random.
     Random,
-    /// The one with fewer requests of two that are drawn by chance.
+    /// Power of two choices: the shorter of two random queues.
     TwoChoices,
-    /// The one with the fewest requests.
+    /// Least connections: the queue with the fewest requests.
     Fewest,
-    /// The one with the least response time: what its last answers took, once for each request that is there and once
-    /// for the new one.
+    /// Least response time: the lowest product of recent response time and number of requests, counting the new one.
     Quickest,
-    /// Each client keeps its queue, as the hash of its name says.
+    /// Sticky sessions: each client always uses the same queue, as if chosen by a hash.
     Client,
 }
 
-/// All that a run depends on.
+/// All inputs of a queueing run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Setup {
     /// 1 to [`SERVERS_MAX`].
     pub n_queues: u16,
-    /// Servers that take from each queue, 1 to [`SERVERS_MAX`].
+    /// Servers per queue, 1 to [`SERVERS_MAX`].
     pub n_servers: u16,
+    /// Load-balancing policy.
     pub rule: Rule,
-    /// The load in per cent of what all servers can do together, at least 1.
+    /// Utilisation, in percent of the servers' total capacity; at least 1.
     pub busy_percent: u16,
+    /// Distribution of service times.
     pub work: Work,
-    /// What a request needs on average, from a server that is not slow.
+    /// Mean service time on a normal server.
     pub service: Tick,
-    /// How many times as long the first server needs; 1 if all are alike.
+    /// Slowdown factor of the first server; 1 if all are equal.
     pub slowness: u16,
-    /// Whether the first queue's servers answer at once, and with an error.
+    /// Whether the first queue's servers fail fast, returning errors almost immediately.
     pub is_failing: bool,
-    /// How old the numbers may get by which a queue is chosen; zero if they are always fresh.
+    /// Maximum age of the balancer's load information; zero if it is always current.
     pub news: Tick,
-    /// At least 100. The first tenth fills the queues and is not counted.
+    /// At least 100. The first tenth is a warm-up and is not counted.
     pub n_requests: u32,
     pub seed: u64,
 }
 
-/// A setup whose requests may come at a rate of their own.
+/// A setup with an optional explicit arrival rate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Paced {
     pub setup: Setup,
-    /// So many requests a second, at least 1; none for as many as keep the servers busy as the setup says.
+    /// Requests per second, at least 1. `None` derives the rate from the setup's utilisation.
     pub per_s: Option<u32>,
 }
 
-/// A request's way through the service.
+/// The timeline of one request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Request {
-    /// When it is answered.
+    /// Completion time.
     pub done: Tick,
     pub arrived: Tick,
-    /// When a server began with it.
+    /// Start of service.
     pub began: Tick,
     pub queue: u16,
-    /// Which of the queue's servers.
+    /// Index of the server within its queue.
     pub server: u16,
 }
 
-/// Some requests in a row: how many, and the sum of their response times.
+/// A batch of consecutive requests: their number and total response time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Batch {
     pub n: u32,
     pub total: Tick,
 }
 
-/// How a run went.
+/// Result of a queueing run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct QueueOutcome {
-    /// The response times of all that were counted, without errors.
+    /// Response times of the counted requests, excluding errors.
     pub times: Times,
-    /// The same requests in the order of their arrival.
+    /// The same requests, batched in order of arrival.
     pub batches: Vec<Batch>,
-    /// How many of them had to wait.
+    /// Number of those requests that had to wait.
     pub n_waited: u32,
-    /// How many requests each queue got, errors included.
+    /// Number of requests sent to each queue, including errors.
     pub served: Vec<u32>,
-    /// How many others were there when each of them came, in all.
+    /// Sum over the counted requests of the number already in the system on arrival.
     pub n_found: u64,
-    /// Moments of the whole run: when, and how many requests were there.
+    /// Samples over the whole run: the time, and the number of requests in the system.
     pub moments: Vec<(Tick, u32)>,
-    /// When counting began. The requests from here on are kept for a while, with those that were still there.
+    /// End of the warm-up, and start of `window`.
     pub counted_from: Tick,
-    /// By arrival, for [`WINDOW_SERVICES`].
+    /// Requests in progress at `counted_from` or arriving within [`WINDOW_SERVICES`] of it, in order of arrival.
     pub window: Vec<Request>,
-    /// A fingerprint of all requests.
+    /// A hash of all requests.
     pub fingerprint: u64,
 }
 
 impl Setup {
-    /// One server that is busy 80 % of the time with random work of 100 ms.
+    /// One server at 80 % utilisation, with exponential service times of 100 ms.
     pub const DEFAULT: Setup = Setup {
         n_queues: 1,
         n_servers: 1,
@@ -161,34 +167,34 @@ impl Setup {
         seed: 1,
     };
 
-    /// How many mean services the servers together do in one, in parts of `slowness`: all but the first do `slowness`.
+    /// Returns the total capacity in units of the slow first server; each other server counts `slowness`.
     fn power(&self) -> u64 {
         let n = u64::from(self.n_queues) * u64::from(self.n_servers);
         (n - 1) * u64::from(self.slowness) + 1
     }
 
-    /// The mean time between two arrivals, in nanoseconds.
+    /// Returns the mean inter-arrival time, in nanoseconds.
     pub fn gap_ns(&self) -> u64 {
         let work = self.service.0 * 1_000 * 100 * u64::from(self.slowness);
         (work / (u64::from(self.busy_percent.max(1)) * self.power())).max(1)
     }
 
-    /// Whether each queue gets less than its servers can do, so that none grows without end.
+    /// Returns whether every queue is stable: its load is below its servers' capacity.
     pub fn settles(&self) -> bool {
         Paced::from(*self).settles()
     }
 
-    /// The same for requests that need `load` / `unit` of what [`Setup::power`] counts.
+    /// Like [`Setup::is_stable`], for a load of `load / unit` in the units of [`Setup::capacity`].
     fn settles_under(&self, [load, unit]: [u64; 2]) -> bool {
         let (all, slowness) = (self.power(), u64::from(self.slowness));
         let others = u64::from(self.n_servers) * slowness;
         let power = |queue: usize| if queue == 0 { others - slowness + 1 } else { others };
         let n = usize::from(self.n_queues);
-        // Which part of the load a queue gets, of how many.
+        // Whether a queue can serve the fraction `part / of` of the load.
         let is_enough = |queue: usize, part: u64, of: u64| load * part < unit * power(queue) * of;
         match self.rule {
             Rule::Turns | Rule::Random => is_enough(0, 1, n as u64),
-            // These give a queue that is behind less.
+            // These policies send less to a slower queue, so only the total matters.
             Rule::Weighted | Rule::TwoChoices | Rule::Fewest | Rule::Quickest => load < unit * all,
             Rule::Client => {
                 let queues = self.queues_of_clients();
@@ -198,7 +204,7 @@ impl Setup {
         }
     }
 
-    /// The queue of each client, if it keeps it.
+    /// Returns each client's queue under sticky sessions.
     fn queues_of_clients(&self) -> Vec<u16> {
         let mut luck = stream(self.seed, "queueing", "clients");
         (0..N_CLIENTS).map(|_| any_below(self.n_queues, &mut luck)).collect()
@@ -212,12 +218,12 @@ impl From<Setup> for Paced {
 }
 
 impl Paced {
-    /// The mean time between two arrivals, in nanoseconds.
+    /// Returns the mean inter-arrival time, in nanoseconds.
     pub fn gap_ns(&self) -> u64 {
         self.per_s.map_or_else(|| self.setup.gap_ns(), |per_s| 1_000_000_000 / u64::from(per_s.max(1)))
     }
 
-    /// What the requests need, as a number and its unit, where the servers together do [`Setup::power`].
+    /// Returns the offered load as a numerator and denominator, in the units of [`Setup::capacity`].
     fn load(&self) -> [u64; 2] {
         let Setup { busy_percent, service, slowness, .. } = self.setup;
         match self.per_s {
@@ -226,41 +232,41 @@ impl Paced {
         }
     }
 
-    /// How much of all servers the requests need, in thousandths; more than 1,000 if they cannot keep up.
+    /// Returns the utilisation in thousandths, which exceeds 1,000 under overload.
     pub fn busy_permille(&self) -> u64 {
         let [load, unit] = self.load();
         load * 1_000 / (unit * self.setup.power())
     }
 
-    /// Whether each queue gets less than its servers can do, so that none grows without end.
+    /// Returns whether every queue is stable: its load is below its servers' capacity.
     pub fn settles(&self) -> bool {
         self.setup.settles_under(self.load())
     }
 }
 
 impl QueueOutcome {
-    /// How many requests were counted.
+    /// Returns the number of counted requests.
     pub fn n_counted(&self) -> u32 {
         self.batches.iter().map(|batch| batch.n).sum()
     }
 
-    /// The fingerprint, for people.
+    /// Returns the fingerprint as a short base-32 id.
     pub fn fingerprint_text(&self) -> String {
         short_name(self.fingerprint)
     }
 }
 
-/// Any number below another, all with the same chance but for 2⁻⁴⁸.
+/// Returns a uniformly random number below `n`, with a bias of at most 2⁻⁴⁸.
 fn any_below(n: u16, stream: &mut Stream) -> u16 {
     (((stream.next_u64() >> 16) * u64::from(n)) >> 48) as u16
 }
 
-/// All of a run at once.
+/// Runs the whole simulation at once.
 pub fn run(setup: &Setup) -> QueueOutcome {
     crate::job::run(Simulation::new(setup))
 }
 
-/// The earlier name of [`QueueOutcome`].
+/// Deprecated alias of [`QueueOutcome`].
 #[deprecated(note = "now `QueueOutcome`")]
 pub type Outcome = QueueOutcome;
 

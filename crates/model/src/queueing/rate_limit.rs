@@ -1,35 +1,34 @@
-//! Rate limiters against a client that sends as much as it can: what “100 a minute” lets through.
+//! Rate-limiting algorithms against a greedy client: what a limit of “100 a minute” really admits.
 //!
-//! The client begins shortly before a full minute and tries every millisecond, which is the worst that can happen to
-//! each of the limiters. All of it is counted in whole numbers.
+//! The client starts just before a minute boundary and sends a request every millisecond, which is the worst case for
+//! each limiter. All arithmetic is in integers.
 //!
-//! Left out: several clients, limiters that share their count over a network, and requests that wait instead of being
-//! refused.
+//! Not modelled: multiple clients, distributed limiters, and queueing instead of rejecting.
 
-/// The time over which the limit is meant, in milliseconds.
+/// The limit's window, in milliseconds.
 pub const MINUTE_MS: u32 = 60_000;
-/// When the client begins.
+/// Time of the client's first request.
 pub const FIRST_MS: u32 = 59_900;
-/// How long it goes on.
+/// Time at which the client stops.
 const LAST_MS: u32 = 4 * MINUTE_MS;
 
-/// How a limiter counts.
+/// A rate-limiting algorithm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Limiter {
-    /// The count begins anew with each full minute.
+    /// The counter resets at every minute boundary.
     FixedWindow,
-    /// It knows when each request came, and looks back over a minute.
+    /// Stores the time of every request and counts those in the last minute.
     SlidingLog,
-    /// It counts by full minutes, and takes the share of the last one that still lies within a minute.
+    /// Adds the current window's count to the previous one's, weighted by its overlap with the last minute.
     SlidingCounter,
-    /// Each request takes a token. New ones drop in evenly, and so many have room. (GCRA decides alike.)
+    /// Each request takes a token from a bucket of `size` that refills at a constant rate. GCRA is equivalent.
     TokenBucket { size: u32 },
 }
 
-/// When the limiter lets the client's requests through, in milliseconds: `limit` a minute are allowed.
+/// Returns the times in milliseconds at which a limiter of `limit` requests a minute admits the client's requests.
 pub fn passed(limiter: Limiter, limit: u32) -> Vec<u32> {
     let mut passed: Vec<u32> = Vec::new();
-    // Tokens in parts of a minute: each millisecond brings `limit` of them.
+    // Tokens are scaled by the milliseconds in a minute, so that each millisecond adds exactly `limit`.
     let token = u64::from(MINUTE_MS);
     let size = |size: u32| u64::from(size) * token;
     let mut tokens = if let Limiter::TokenBucket { size: full } = limiter { size(full) } else { 0 };
@@ -60,7 +59,7 @@ pub fn passed(limiter: Limiter, limit: u32) -> Vec<u32> {
     passed
 }
 
-/// The most that were let through in any span of so many milliseconds.
+/// Returns the largest number of admitted requests in any span of `span_ms`.
 pub fn most_within(passed: &[u32], span_ms: u32) -> usize {
     let from = |(at, first): (usize, &u32)| passed.partition_point(|time| *time < first + span_ms) - at;
     passed.iter().enumerate().map(from).max().unwrap_or_default()

@@ -1,4 +1,4 @@
-//! The run itself, a request at a time.
+//! The queueing simulation's main loop, which processes one request at a time.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -9,38 +9,38 @@ use crate::maths::service_time::{drawn, exponential};
 use crate::prng::{Fnv1a, Stream, stream};
 use crate::tick::Tick;
 
-/// A server that fails answers in so many times less than its work would take.
+/// A failing server responds this many times faster than the mean service time.
 const FAILING: u64 = 100;
 
-/// What can be known of a queue.
+/// Load information about a queue.
 #[derive(Clone, Copy, Default)]
 struct Known {
     n_present: u32,
-    /// How long its answers took lately: a mean in which each new one counts an eighth.
+    /// Exponentially weighted moving average of its response times, with weight 1/8.
     recent: Tick,
 }
 
 impl Known {
-    /// After an answer that took so long.
+    /// Returns the statistics after a response that took `took`.
     fn answered(self, took: Tick) -> Known {
         let recent = if self.recent == Tick::ZERO { took } else { Tick((7 * self.recent.0 + took.0) / 8) };
         Known { n_present: self.n_present - 1, recent }
     }
 }
 
-/// A run being worked out.
+/// A queueing run as a resumable job. One unit of work is one request.
 pub struct Simulation {
     setup: Setup,
-    /// For each queue, when its servers are free: the first that is free is on top.
+    /// Per queue, a min-heap of the times at which its servers become free.
     free: Vec<BinaryHeap<Reverse<(Tick, u16)>>>,
-    /// What is in the service, the next one to be done on top.
+    /// Requests in the system, as a min-heap by completion time.
     present: BinaryHeap<Reverse<Request>>,
-    /// What is so of each queue.
+    /// Current statistics of each queue.
     queues: Vec<Known>,
-    /// The same as the rule knows it, and since when.
+    /// The balancer's possibly stale copy of `queues`.
     known: Vec<Known>,
     known_at: Tick,
-    /// The queue of each client, where clients keep theirs.
+    /// Each client's queue, under sticky sessions.
     clients: Vec<u16>,
     arrivals: Stream,
     works: Stream,
@@ -54,12 +54,12 @@ pub struct Simulation {
 }
 
 impl Simulation {
-    /// The run of a setup, at its beginning.
+    /// Creates a run of the setup.
     pub fn new(setup: &Setup) -> Simulation {
         Simulation::paced(&Paced::from(*setup))
     }
 
-    /// The run of a setup whose requests may come at a rate of their own, at its beginning.
+    /// Creates a run with an optional explicit arrival rate.
     pub fn paced(paced: &Paced) -> Simulation {
         let setup = &paced.setup;
         let servers = || (0..setup.n_servers).map(|server| Reverse((Tick::ZERO, server))).collect();
@@ -88,7 +88,7 @@ impl Simulation {
         }
     }
 
-    /// The next request, from its arrival to its answer.
+    /// Simulates the next request from arrival to completion.
     fn next(&mut self) {
         self.now_ns += exponential(self.gap_ns, &mut self.arrivals);
         let arrived = Tick(self.now_ns / 1_000);
@@ -122,7 +122,7 @@ impl Simulation {
         self.n_begun += 1;
     }
 
-    /// The queue of the next request.
+    /// Picks the queue for the next request.
     fn choose(&mut self) -> u16 {
         let (n, luck) = (self.setup.n_queues, &mut self.choices);
         match self.setup.rule {
@@ -145,7 +145,7 @@ impl Simulation {
         }
     }
 
-    /// The queue that has least of something; of equals any, by chance.
+    /// Returns the queue with the lowest metric, breaking ties at random.
     fn least(&mut self, of: impl Fn(&Known) -> u64) -> u16 {
         let least = self.known.iter().map(&of).min().unwrap_or_default();
         let equals = || self.known.iter().enumerate().filter(|(_, known)| of(known) == least);
@@ -153,7 +153,7 @@ impl Simulation {
         equals().nth(nth.into()).map_or(0, |(queue, _)| queue as u16)
     }
 
-    /// Keeps what is to be known of a request. Those that came before it are still present.
+    /// Records a request's statistics. It must not be in `in_flight` yet.
     fn note(&mut self, request: &Request) {
         let (n_present, outcome) = (self.present.len() as u32, &mut self.outcome);
         self.hash.word(request.arrived.0);
@@ -162,7 +162,7 @@ impl Simulation {
         {
             outcome.moments.push((request.arrived, n_present));
         }
-        // Who is still there when counting begins is drawn, too. The others are dropped now and then.
+        // Requests still in progress at the end of the warm-up are drawn too. Drop completed ones periodically.
         let forgets_done = |window: &mut Vec<Request>| window.retain(|earlier| earlier.done > request.arrived);
         let Some(nth) = self.n_begun.checked_sub(self.n_warm) else {
             if outcome.window.len() > 2 * self.present.len() + 1_000 {

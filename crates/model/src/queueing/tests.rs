@@ -1,4 +1,4 @@
-//! What holds for every run, whatever the formulae say.
+//! Invariant tests of the queueing simulation. Comparisons with formulae are in `maths::queueing`.
 
 use super::*;
 use crate::job::Job;
@@ -49,7 +49,7 @@ fn the_servers_are_as_busy_as_was_asked() {
         let outcome = run(&setup);
         let (last, _) = *outcome.moments.last().expect("moments");
         let power = u64::from(n_queues * n_servers - 1) * u64::from(slowness) + 1;
-        // What all servers could have done until then, in requests.
+        // The number of requests that the servers could have completed by then.
         let possible = last.0 * power / u64::from(slowness) / setup.service.0;
         let percent = u64::from(setup.n_requests) * 100 / possible;
         assert!(percent.abs_diff(busy.into()) <= 2, "{setup:?}: {percent} %");

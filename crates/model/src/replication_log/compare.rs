@@ -1,8 +1,8 @@
-//! Cell by cell, where a follower's table is not the leader's, and what that comes from.
+//! Finds the cells in which a follower has diverged from the leader, and diagnoses the cause.
 //!
-//! The cause is found by trying: the follower is run again with one of the leader's values given (its time, its random
-//! numbers, its ids), then with two, then with all. What first makes the cell agree is the cause. If nothing does, the
-//! statement found other rows than on the leader: the order is to blame.
+//! The follower is replayed with one kind of the leader's nondeterministic values pinned (time, random numbers or ids),
+//! then two, then all. The first set that makes the cell agree is the cause. If none does, the statement matched
+//! different rows than on the leader, so the cause is the execution order.
 
 use super::execute::Given;
 use super::leader::Execution;
@@ -10,7 +10,8 @@ use super::log::again;
 use super::table::{Cell, Column, Table};
 use super::{LogKind, STORAGE_VERSION, Setting};
 
-/// A cell that a follower has otherwise than the leader; a row that only one of them has differs in its id alone.
+/// A cell that differs between a follower and the leader. A row that only one of them has is reported by its id cell
+/// alone.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
     /// The follower, from 1.
@@ -18,30 +19,30 @@ pub struct Difference {
     /// The row's id.
     pub row: u8,
     pub column: Column,
-    /// None where the leader has no such row.
+    /// `None` if the leader has no such row.
     pub leader: Option<Cell>,
-    /// None where the follower has no such row.
+    /// `None` if the follower has no such row.
     pub follower: Option<Cell>,
-    /// The fewest causes that explain it, at least one.
+    /// A minimal, non-empty set of causes.
     pub causes: Vec<Cause>,
 }
 
-/// What makes a follower come to another value.
+/// A cause of divergence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cause {
-    /// It asked its own clock.
+    /// The follower read its own clock.
     Clock,
-    /// It drew its own random number.
+    /// The follower drew its own random number.
     Random,
-    /// It counted its own ids.
+    /// The follower used its own auto-increment counter.
     Counter,
-    /// It found other rows, because transactions came in another order than they ran in on the leader.
+    /// The statement matched different rows, because the commit order differs from the execution order on the leader.
     Order,
-    /// It cannot read the log.
+    /// The follower cannot read the log's storage format.
     Format,
 }
 
-/// One cell of two tables.
+/// A cell that differs between two tables.
 #[derive(Clone, Copy, PartialEq, Eq)]
 struct Unequal {
     row: u8,
@@ -50,7 +51,7 @@ struct Unequal {
     follower: Option<Cell>,
 }
 
-/// Where the follower's table is not the leader's.
+/// Returns the differences between a follower's table and the leader's, with their causes.
 pub(super) fn differences(execution: &Execution, table: &Table, setting: &Setting, replica: u8) -> Vec<Difference> {
     let unequal = unequal(&execution.table, table);
     if unequal.is_empty() {
@@ -78,7 +79,7 @@ pub(super) fn differences(execution: &Execution, table: &Table, setting: &Settin
     unequal.iter().map(difference).collect()
 }
 
-/// What may be given to a follower, the fewest first.
+/// The sets of values to pin, smallest first.
 const SUBSETS: [&[Cause]; 7] = [
     &[Cause::Clock],
     &[Cause::Random],
@@ -89,7 +90,8 @@ const SUBSETS: [&[Cause]; 7] = [
     &[Cause::Clock, Cause::Random, Cause::Counter],
 ];
 
-/// Where the tables still differ if the follower is given these values of the leader, and what its log has.
+/// Replays a follower with `causes` pinned to the leader's values, in addition to what the log pins. Returns the
+/// remaining mismatches.
 fn tried(execution: &Execution, setting: &Setting, replica: u8, causes: &[Cause]) -> Vec<Unequal> {
     let LogKind::Statement(substitutes) = setting.kind else { return Vec::new() };
     let given = |used: &Given| {

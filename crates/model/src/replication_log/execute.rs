@@ -1,4 +1,4 @@
-//! What a statement does to the rows that it finds, on whichever replica it runs.
+//! Executes a statement against a table, on the leader or a follower.
 
 use rand_xoshiro::rand_core::Rng;
 
@@ -6,10 +6,10 @@ use super::statement::{Condition, NUMBER_MAX, Operator, Statement, Term};
 use super::table::{Cell, Change, Row, Table};
 use crate::prng::Stream;
 
-/// How many numbers `RANDOM()` can come to, from 0.
+/// `RANDOM()` returns a number below this.
 const RANDOM_N: u64 = 100;
 
-/// Values that need not be found out again: what a leader has come to, or none.
+/// Values of a statement's nondeterministic terms. A replica evaluates those that are `None` itself.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Given {
     pub now: Option<i32>,
@@ -17,7 +17,7 @@ pub(super) struct Given {
     pub id: Option<u8>,
 }
 
-/// What a replica finds values with.
+/// A replica's sources of nondeterminism: its RNG and auto-increment counter.
 #[derive(Clone, Debug)]
 pub(super) struct Own {
     pub luck: Stream,
@@ -30,7 +30,8 @@ impl Own {
         Own { luck, next_id: 1 }
     }
 
-    /// What a statement does to a table at a time of the replica's clock, and with which values.
+    /// Executes a statement at the replica's time `now`, using `pinned` values where present. Does not modify the
+    /// table.
     pub(super) fn effect(&mut self, statement: &Statement, table: &Table, now: i32, given: &Given) -> Effect {
         let used = Given {
             now: statement.calls(Term::Now).then(|| given.now.unwrap_or(now)),
@@ -58,10 +59,10 @@ impl Own {
     }
 }
 
-/// What a statement did.
+/// The result of executing a statement.
 pub(super) struct Effect {
     pub changes: Vec<Change>,
-    /// The values of its calls, and of its new row's id.
+    /// The values used for function calls and for the new row's id.
     pub used: Given,
 }
 
@@ -71,7 +72,7 @@ fn changed(statement: &Statement, table: &Table, used: &Given, row: &Row) -> Cha
     Change { id: row.id, before: Some(*row), after }
 }
 
-/// The row with what the statement sets, all of it from the row as it was.
+/// Applies the statement's assignments to a row. All of them read the row's old values.
 fn set(before: Row, statement: &Statement, table: &Table, used: &Given) -> Row {
     let mut row = before;
     for set in statement.sets() {

@@ -1,8 +1,9 @@
-//! The script on the leader: who sees what, what is committed in which order, and what cannot be.
+//! Executes a script on the leader with read-committed isolation and row locks.
 //!
-//! A statement sees what is committed and what its own transaction did. A row that an open transaction has changed is
-//! locked: whoever else would change it gives up and is rolled back. (A database would make it wait; a script cannot,
-//! because the line that would let it go on may be its own.) A rollback gives no ids back to the counter.
+//! A statement sees committed data and its own transaction's changes. A row that an open transaction has modified is
+//! locked, and another transaction that tries to modify it is aborted. (A real database would wait, but a script
+//! cannot, because the line that releases the lock comes later.) A rollback does not return ids to the auto-increment
+//! counter.
 
 use std::fmt;
 
@@ -12,29 +13,29 @@ use super::statement::Statement;
 use super::table::{Change, Table};
 use crate::prng::stream;
 
-/// The leader's clock between two lines, in milliseconds.
+/// Time between script lines on the leader's clock, in milliseconds.
 const LINE_MS: i32 = 1_000;
 
-/// What the leader did.
+/// Result of executing a script on the leader.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Execution {
     pub table: Table,
-    /// In the order of the commits.
+    /// Transactions in commit order.
     pub committed: Vec<Transaction>,
     pub remarks: Vec<Remark>,
 }
 
-/// What was done at once.
+/// A committed transaction.
 #[derive(Clone, Debug)]
 pub(super) struct Transaction {
-    /// None for a line alone.
+    /// `None` for an autocommit statement.
     pub number: Option<u8>,
     /// The leader's clock at the commit.
     pub at: i32,
     pub done: Vec<Done>,
 }
 
-/// A statement as it went on the leader.
+/// A statement with its effects on the leader.
 #[derive(Clone, Debug)]
 pub(super) struct Done {
     /// The line of the script, counted from 0.
@@ -44,22 +45,22 @@ pub(super) struct Done {
     pub changes: Vec<Change>,
 }
 
-/// What did not go as the script has it. Lines are counted from 0.
+/// A deviation from the script on the leader. Lines are counted from 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Remark {
-    /// A statement would change a row that transaction `by` holds, so it and its transaction are undone.
+    /// A statement tried to modify a row locked by transaction `by`, so its transaction was aborted.
     Locked { line: usize, transaction: Option<u8>, row: u8, by: u8 },
-    /// A line of a transaction that was undone before.
+    /// A line of an aborted transaction was skipped.
     Skipped { line: usize, transaction: u8 },
-    /// A transaction had not ended at the script's end, and is undone.
+    /// A transaction was still open at the end of the script, and was rolled back.
     LeftOpen { transaction: u8 },
 }
 
-/// A transaction that has not ended.
+/// A transaction in progress.
 struct Open {
     number: u8,
     done: Vec<Done>,
-    /// Whether it gave up; then it only waits for its end.
+    /// Whether it was aborted; its remaining lines are then skipped.
     is_undone: bool,
 }
 
@@ -121,7 +122,7 @@ impl Leader {
         }
     }
 
-    /// What the statement does to what it sees; nothing where that is locked.
+    /// Executes a statement against its view of the table. Returns `None` on a lock conflict.
     fn try_to(&mut self, line: usize, transaction: Option<u8>, statement: &Statement, seen: Table) -> Option<Done> {
         let effect = self.own.effect(statement, &seen, clock(line), &Given::default());
         for change in &effect.changes {
@@ -133,7 +134,7 @@ impl Leader {
         Some(Done { line, statement: statement.clone(), used: effect.used, changes: effect.changes })
     }
 
-    /// The open transaction, other than this one, that has changed the row.
+    /// Returns the other open transaction that holds the lock on a row.
     fn holder(&self, row: u8, transaction: Option<u8>) -> Option<u8> {
         let others = self.open.iter().filter(|open| Some(open.number) != transaction);
         let mut holders = others.filter(|open| open.done.iter().flat_map(|done| &done.changes).any(|c| c.id == row));
@@ -148,7 +149,7 @@ impl Leader {
     }
 }
 
-/// The leader's clock at a line.
+/// Returns the leader's clock at a line.
 fn clock(line: usize) -> i32 {
     i32::try_from(line + 1).unwrap_or(i32::MAX).saturating_mul(LINE_MS)
 }

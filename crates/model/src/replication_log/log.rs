@@ -1,7 +1,7 @@
-//! The log in its three kinds: how the leader writes it, and what a follower makes of it.
+//! Writes the replication log in its three formats, and applies it on a follower.
 //!
-//! A page has [`SLOTS`] slots, and a row goes into the first that is free. In its slot a row is bytes: the version of
-//! the storage, the id, likes and at (four bytes each, highest first) and the author's letters.
+//! For the write-ahead log, a page has `SLOTS` slots and a new row takes the first free one. A row is encoded as the
+//! storage version, the id, `likes` and `at` (four big-endian bytes each), and the author.
 
 use rand_xoshiro::rand_core::Rng;
 
@@ -11,23 +11,23 @@ use super::table::{Change, Row, Table};
 use super::{LogKind, STORAGE_VERSION, Setting, Substitutes};
 use crate::prng::{Stream, stream};
 
-/// How many rows a page holds.
+/// Rows per page.
 const SLOTS: usize = 4;
-/// A follower's clock is wrong by more than this, and by less than that: it applies a statement up to 40 ms after the
-/// leader committed it, and the difference is to show.
+/// Range of a follower's clock skew. It exceeds the replication lag of up to 40 ms, so that the clocks always differ
+/// visibly.
 const SKEW_MS: (i32, i32) = (50, 400);
 
-/// A line of the log.
+/// A record of the replication log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogLine {
-    /// The line of the script that it comes from, counted from 0.
+    /// The script line that produced it, counted from 0.
     pub line: usize,
-    /// The transaction's number, if the line was not alone.
+    /// The transaction's number; `None` for an autocommit statement.
     pub transaction: Option<u8>,
     pub text: String,
 }
 
-/// The log as the leader writes it: transactions in the order of their commits.
+/// Formats the log of the committed transactions, in commit order.
 pub(super) fn write(committed: &[Transaction], kind: LogKind) -> Vec<LogLine> {
     let mut pages = Pages::default();
     let mut lines = Vec::new();
@@ -49,7 +49,7 @@ pub(super) fn write(committed: &[Transaction], kind: LogKind) -> Vec<LogLine> {
     lines
 }
 
-/// The table of a follower once it has applied the log.
+/// Returns a follower's table after it has applied the log.
 pub(super) fn follow(committed: &[Transaction], setting: &Setting, replica: u8) -> Table {
     match setting.kind {
         LogKind::Statement(substitutes) => again(committed, setting.seed, replica, |used| substitutes.of(used)),
@@ -68,7 +68,7 @@ pub(super) fn follow(committed: &[Transaction], setting: &Setting, replica: u8) 
     }
 }
 
-/// What comes of executing all statements once more, on a follower that is given some of the leader's values.
+/// Re-executes all statements on a follower. `pinned` selects which of the leader's values it reuses.
 pub(super) fn again(committed: &[Transaction], seed: u64, replica: u8, given: impl Fn(&Given) -> Given) -> Table {
     let name = format!("r{replica}");
     let offset = clock_offset(&mut stream(seed, "clocks", &name));
@@ -84,7 +84,8 @@ pub(super) fn again(committed: &[Transaction], seed: u64, replica: u8, given: im
     table
 }
 
-/// What a follower's clock shows more than the leader's did at the commit: how late it is, and how wrong its clock.
+/// Samples the difference between a follower's clock at replay and the leader's at commit: replication lag plus clock
+/// skew.
 fn clock_offset(luck: &mut Stream) -> i32 {
     let mut draw = |n: i32| (luck.next_u64() % u64::from(n.unsigned_abs())) as i32;
     let late = 1 + draw(40);
@@ -105,7 +106,7 @@ fn row_line(change: &Change) -> String {
 }
 
 impl Substitutes {
-    /// The values that the log has.
+    /// Returns those of the leader's values that are written into the log.
     pub(super) fn of(self, used: &Given) -> Given {
         let is_any = self != Substitutes::Nothing;
         Given {
@@ -116,18 +117,18 @@ impl Substitutes {
     }
 }
 
-/// What a replica's rows are on its disk: bytes in slots, page after page.
+/// A replica's on-disk rows: the bytes of each slot, across all pages.
 #[derive(Debug, Default)]
 struct Pages(Vec<Vec<u8>>);
 
-/// One slot, and the bytes written there; none free it.
+/// A WAL record: the new bytes of a slot. Empty bytes free the slot.
 struct Written {
     slot: usize,
     bytes: Vec<u8>,
 }
 
 impl Pages {
-    /// Puts a change where it belongs.
+    /// Applies a row change and returns its WAL record.
     fn write(&mut self, change: &Change) -> Written {
         let holds = |bytes: &Vec<u8>| decode(bytes, STORAGE_VERSION).is_some_and(|row| row.id == change.id);
         let slot = self.0.iter().position(holds).or_else(|| self.0.iter().position(Vec::is_empty));
@@ -139,7 +140,7 @@ impl Pages {
         written
     }
 
-    /// Puts bytes where the leader put them.
+    /// Applies a WAL record.
     fn copy(&mut self, written: &Written) {
         while self.0.len() <= written.slot {
             self.0.push(Vec::new());
@@ -147,7 +148,7 @@ impl Pages {
         self.0[written.slot].clone_from(&written.bytes);
     }
 
-    /// What a program that stores pages in this version reads in them.
+    /// Decodes the rows as a replica with this storage version would.
     fn table(&self, version: u8) -> Table {
         let mut table = Table::default();
         for row in self.0.iter().filter_map(|bytes| decode(bytes, version)) {
@@ -165,7 +166,7 @@ impl Written {
             text.push_str(" free");
         }
         for (i, byte) in self.bytes.iter().enumerate() {
-            // Spaces where one column ends.
+            // Separate the fields with spaces.
             let is_start = matches!(i, 0 | 1 | 2 | 6 | 10);
             text.push_str(&format!("{}{byte:02x}", if is_start { " " } else { "" }));
         }
@@ -181,7 +182,7 @@ fn encode(row: &Row) -> Vec<u8> {
     bytes
 }
 
-/// The row in a slot, for a program of that version; none where the slot is free or of another version.
+/// Decodes a slot. Returns `None` if it is free or has another storage version.
 fn decode(bytes: &[u8], version: u8) -> Option<Row> {
     let (&[found, id], rest) = bytes.split_first_chunk()?;
     let (likes, rest) = rest.split_first_chunk()?;

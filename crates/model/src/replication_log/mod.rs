@@ -1,19 +1,19 @@
-//! What a leader can write into its replication log: the statements, the rows that they changed, or the bytes of its
-//! pages; and what a follower's table looks like after each.
+//! Replication log formats: statement-based, row-based (logical) and write-ahead log (WAL) shipping, and how followers
+//! diverge under each.
 //!
-//! A [`Script`] runs on the leader ([`leader`]): a line a second, transactions interleaved, each seeing what is
-//! committed and what it did itself (*read committed*). What commits goes into the log, in the order of the commits
-//! ([`log`]). Each follower applies the log, one transaction after the other, with a clock, a luck and a counter of
-//! ids of its own, and its table is compared with the leader's cell by cell ([`compare`]).
+//! A [`Script`] runs on the leader (`leader`) at one line per second, with interleaved transactions at the *read
+//! committed* isolation level. Transactions are logged in commit order (`log`). Each follower applies them serially
+//! with its own clock, RNG and auto-increment counter, and its table is compared with the leader's cell by cell
+//! (`compare`).
 //!
-//! Rows and pages say what came out, so followers cannot but agree, if they can read it: pages mean something only to
-//! a program that stores its pages alike. A statement says what to do, and the follower does it anew: it may ask its
-//! own clock, draw its own number, count its own ids, or find other rows (Kleppmann, *Designing Data-Intensive
-//! Applications*, 2017, chapter 5; MySQL Reference Manual, *Replication Formats*).
+//! Row and WAL records contain results, so followers always agree, provided that they can read them: a WAL requires the
+//! same storage format. A statement is re-executed, so the follower may read a different time, draw a different random
+//! number, assign different ids or match different rows (Kleppmann, *Designing Data-Intensive Applications*, 2017,
+//! chapter 5; MySQL Reference Manual, *Replication Formats*).
 //!
-//! Left out: isolation levels and locks other than on changed rows, statements that pick rows by their place on the
-//! disk (`LIMIT`), and calls made anew for each row: here `RANDOM()` is drawn once a statement. A real write-ahead log
-//! also holds changes that are not committed yet.
+//! Not modelled: other isolation levels, locks other than on modified rows, statements that depend on physical row
+//! order (`LIMIT`), and per-row function calls (`RANDOM()` is evaluated once per statement). A real WAL also contains
+//! uncommitted changes.
 
 mod compare;
 mod execute;
@@ -30,63 +30,63 @@ pub use script::{BadLine, LINES_MAX, Line, Script, parse_script};
 pub use statement::{Condition, NUMBER_MAX, Operator, Set, Statement, StatementError, Term};
 pub use table::{Cell, Column, Row, Table};
 
-/// The most followers of a run.
+/// Maximum number of followers.
 pub const FOLLOWERS_MAX: u8 = 5;
-/// How the leader stores its pages: the version that a follower must share to read a write-ahead log.
+/// The leader's storage format version, which a follower must share to read a write-ahead log.
 pub const STORAGE_VERSION: u8 = 1;
 
-/// What the leader writes into its log.
+/// Format of the replication log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LogKind {
-    /// What it was told to do.
+    /// Statement-based: the SQL statements.
     Statement(Substitutes),
-    /// What each changed row came to be: a logical log.
+    /// Row-based (logical): the new contents of each changed row.
     Row,
-    /// The bytes that it wrote into which slot of which page.
+    /// Physical: the bytes written to each slot of each page.
     WriteAhead,
 }
 
-/// What the leader replaces in a statement by the value that it came to, before it writes it into the log.
+/// The nondeterministic values that the leader replaces with constants before logging a statement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Substitutes {
-    /// Nothing: statements are logged as they came.
+    /// None: statements are logged verbatim.
     Nothing,
     /// `NOW()` and `RANDOM()`.
     Calls,
-    /// These, and the ids that its counter gave, as MySQL does.
+    /// `NOW()`, `RANDOM()` and auto-increment ids, as in MySQL.
     CallsAndIds,
 }
 
-/// All that a run depends on, beside its script.
+/// Inputs of a run, besides its script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Setting {
     pub kind: LogKind,
-    /// 1 to [`FOLLOWERS_MAX`]; more count as so many.
+    /// Clamped to between 1 and [`FOLLOWERS_MAX`].
     pub n_followers: u8,
-    /// How the followers store their pages.
+    /// The followers' storage format version.
     pub follower_version: u8,
-    /// What the replicas' clocks and random numbers come from.
+    /// Seed for the replicas' clocks and random numbers.
     pub seed: u64,
 }
 
-/// What a script comes to.
+/// Result of running a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReplayOutcome {
     pub leader: Table,
-    /// In the order in which the followers read it.
+    /// The log, in the order in which followers apply it.
     pub log: Vec<LogLine>,
-    /// `r1` first.
+    /// The followers' tables, starting with `r1`.
     pub followers: Vec<Table>,
-    /// By follower, row and column.
+    /// Differences from the leader, sorted by follower, row and column.
     pub differences: Vec<Difference>,
-    /// What did not go as the script has it.
+    /// Deviations from the script on the leader.
     pub remarks: Vec<Remark>,
-    /// Whether the followers cannot read the log, and have stopped before its first line.
+    /// Whether the followers cannot read the log, and so have applied none of it.
     pub is_unreadable: bool,
 }
 
 impl Setting {
-    /// Two followers, storing as the leader does.
+    /// Creates settings with two followers that share the leader's storage format.
     pub fn new(kind: LogKind, seed: u64) -> Setting {
         Setting { kind, n_followers: 2, follower_version: STORAGE_VERSION, seed }
     }
@@ -106,6 +106,6 @@ pub fn run(script: &Script, setting: &Setting) -> ReplayOutcome {
     ReplayOutcome { leader: execution.table, log, followers, differences, remarks: execution.remarks, is_unreadable }
 }
 
-/// The earlier name of [`ReplayOutcome`].
+/// Deprecated alias of [`ReplayOutcome`].
 #[deprecated(note = "now `ReplayOutcome`")]
 pub type Outcome = ReplayOutcome;

@@ -1,39 +1,39 @@
-//! What the leader is told to do, line by line: statements, alone or in transactions that take turns.
+//! Parser for the leader's script: autocommit statements and interleaved transactions.
 //!
 //! ```text
-//! insert author=ann at=NOW()                   alone: committed at once
+//! insert author=ann at=NOW()                   autocommit
 //! T1: update likes=likes+1 where author=ann    the first line of T1 begins it
 //! T2: insert author=ann
 //! commit T2                                    the log has T2 first
 //! commit T1                                    or `rollback T1`
 //! ```
 //!
-//! Lines stand on lines of their own, or between semicolons. The names of transactions are `T1` to `T9`; one that has
-//! ended may begin anew.
+//! Lines are separated by newlines or semicolons. Transactions are named `T1` to `T9`, and a name can be reused once
+//! its transaction has ended.
 
 use std::fmt;
 use std::str::FromStr;
 
 use super::statement::{Statement, StatementError, shortened};
 
-/// The most lines of a script.
+/// Maximum number of lines in a script.
 pub const LINES_MAX: usize = 40;
 
-/// What the leader is told to do, first to last. Transactions end after they have begun.
+/// A validated script, in which every commit or rollback ends an open transaction.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Script(Vec<Line>);
 
-/// One line; transactions by their numbers.
+/// A line of a script. Transactions are identified by number.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Line {
-    /// A transaction of its own.
+    /// An autocommit statement.
     Alone(Statement),
     Within(u8, Statement),
     Commit(u8),
     Rollback(u8),
 }
 
-/// A line that is none.
+/// A line that failed to parse.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BadLine {
     /// Counted from 1.
@@ -43,13 +43,13 @@ pub struct BadLine {
 }
 
 impl Script {
-    /// The lines, first to last.
+    /// Returns the lines in order.
     pub fn lines(&self) -> &[Line] {
         &self.0
     }
 }
 
-/// Reads a script. Lines that are none are left out and told; empty ones are nothing.
+/// Parses a script, skipping empty lines. Invalid lines are omitted and returned separately.
 pub fn parse_script(text: &str) -> (Script, Vec<BadLine>) {
     let (mut lines, mut bad, mut open) = (Vec::new(), Vec::new(), Vec::new());
     for (i, text) in text.split(['\n', ';']).enumerate() {
@@ -66,7 +66,7 @@ pub fn parse_script(text: &str) -> (Script, Vec<BadLine>) {
     (Script(lines), bad)
 }
 
-/// The line, if a transaction that it ends is open.
+/// Tracks open transactions, and rejects a line that ends one that is not open.
 fn in_turn(line: Line, open: &mut Vec<u8>) -> Result<Line, StatementError> {
     match line {
         Line::Within(number, _) if !open.contains(&number) => open.push(number),
@@ -104,7 +104,7 @@ fn parse_transaction(text: &str) -> Result<u8, StatementError> {
     }
 }
 
-/// Reads a script in which every line is one; the first that is none is the error.
+/// Parses a script, failing at the first invalid line.
 impl FromStr for Script {
     type Err = BadLine;
 
@@ -114,7 +114,7 @@ impl FromStr for Script {
     }
 }
 
-/// The script as one line, for links.
+/// Writes the script as one line, for URLs.
 impl fmt::Display for Script {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (i, line) in self.0.iter().enumerate() {

@@ -1,4 +1,4 @@
-//! A statement on the table `posts`, in a notation close to SQL.
+//! Parser and printer for SQL-like statements on the table `posts`.
 //!
 //! ```text
 //! insert author=ann likes=3 at=NOW()         the id comes from the replica's counter; likes and at are 0 if left out
@@ -7,8 +7,8 @@
 //! delete where likes>5
 //! ```
 //!
-//! Numbers may be `NOW()` (the replica's clock, in milliseconds), `RANDOM()` (0 to 99) or `COUNT()` (of the rows that
-//! the statement finds). Spaces around operators and commas between columns are as good as none.
+//! A numeric value may be `NOW()` (the replica's clock, in milliseconds), `RANDOM()` (0 to 99) or `COUNT()` (the rows
+//! visible to the statement). Spaces around operators and commas between columns are optional.
 
 use std::fmt;
 
@@ -16,39 +16,39 @@ use super::execute::Given;
 use super::table::{Cell, Column};
 use crate::ids::Word;
 
-/// The greatest number of the notation; likes stop there and at its negative.
+/// Largest magnitude of a number. Computed values saturate at it.
 pub const NUMBER_MAX: i32 = 999_999;
 
-/// What a client asks of the table.
+/// An insert, update or delete statement.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Statement {
-    /// A row by that author, with these other columns.
+    /// Inserts a row with this author and these other columns.
     Insert(Word, Vec<Set>),
     Update(Vec<Set>, Option<Condition>),
     Delete(Option<Condition>),
 }
 
-/// What a column is to become.
+/// An assignment to a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Set {
     pub column: Column,
     pub to: Term,
 }
 
-/// Something that comes to a value.
+/// An expression on the right of an assignment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Term {
     Cell(Cell),
-    /// The column's own value, plus so much.
+    /// The column's current value plus a constant.
     Plus(i32),
-    /// The column's own value, times so much.
+    /// The column's current value times a constant.
     Times(i32),
     Now,
     Random,
     Count,
 }
 
-/// Which rows are meant.
+/// A `where` clause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Condition {
     pub column: Column,
@@ -56,7 +56,7 @@ pub struct Condition {
     pub cell: Cell,
 }
 
-/// How a column is compared.
+/// A comparison operator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Operator {
     Less,
@@ -67,22 +67,22 @@ pub enum Operator {
     NotEqual,
 }
 
-/// Why a text is no line of a script.
+/// Error from parsing a line of a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StatementError {
-    /// It does not begin with insert, update, delete, commit or rollback; holds the text that stands there.
+    /// The line does not start with insert, update, delete, commit or rollback; contains its first word.
     Verb(String),
-    /// Something else stands where this was expected.
+    /// Unexpected text.
     Shape { expected: &'static str, found: String },
-    /// No column of that name.
+    /// An unknown column.
     Column(String),
-    /// Not a value of that column.
+    /// An invalid value for the column.
     Value { column: Column, found: String },
-    /// The column stands twice.
+    /// The column is assigned twice.
     Twice(Column),
     /// An insert without an author.
     NoAuthor,
-    /// Not the name of a transaction; holds the text.
+    /// An invalid transaction name; contains the text.
     Transaction(String),
     /// Ends a transaction that has not begun.
     NotBegun(u8),
@@ -91,7 +91,7 @@ pub enum StatementError {
 }
 
 impl Operator {
-    /// Longer signs first, since shorter ones are their beginnings.
+    /// Longer symbols come first, because shorter ones are their prefixes.
     const ALL: [(&'static str, Operator); 6] = [
         ("<=", Operator::LessOrEqual),
         (">=", Operator::GreaterOrEqual),
@@ -139,7 +139,7 @@ impl std::str::FromStr for Statement {
     }
 }
 
-/// Without commas and without spaces around operators.
+/// Removes commas, and spaces around operators.
 fn squeezed(text: &str) -> String {
     let is_operator = |c: char| "=<>!+*-".contains(c);
     let mut squeezed = String::new();
@@ -167,7 +167,7 @@ fn parse_number(text: &str) -> Option<i32> {
     text.parse().ok().filter(|number: &i32| number.unsigned_abs() <= NUMBER_MAX as u32 && !text.starts_with('+'))
 }
 
-/// Reads `likes<10`: where it stands, there must be nothing else.
+/// Parses exactly one condition, such as `likes<10`.
 fn parse_condition(words: &[&str]) -> Result<Condition, StatementError> {
     const EXPECTED: &str = "one condition such as `likes<10`";
     let [word] = words else { return Err(shape(EXPECTED, &words.join(" "))) };
@@ -192,7 +192,7 @@ fn parse_cell(column: Column, text: &str) -> Result<Cell, StatementError> {
     cell.ok_or_else(|| StatementError::Value { column, found: shortened(text) })
 }
 
-/// Reads `likes=likes+1`. A row that is only being made has no value yet to start from.
+/// Parses an assignment such as `likes=likes+1`. An insert cannot refer to the column's current value.
 fn parse_set(word: &str, is_insert: bool) -> Result<Set, StatementError> {
     let (name, text) = word.split_once('=').ok_or_else(|| shape("a column and its value such as `likes=3`", word))?;
     let column = parse_column(name)?;
@@ -226,7 +226,7 @@ fn shape(expected: &'static str, found: &str) -> StatementError {
     StatementError::Shape { expected, found: shortened(found) }
 }
 
-/// A text cut to a length fit for a message.
+/// Truncates a token for use in an error message.
 pub(super) fn shortened(text: &str) -> String {
     const CHARS_MAX: usize = 30;
     match text.chars().count() {
@@ -236,7 +236,7 @@ pub(super) fn shortened(text: &str) -> String {
 }
 
 impl Statement {
-    /// The statement as a log has it, with what is given in the place of calls, and the id.
+    /// Formats the statement for the log, substituting `pinned` values for function calls and the id.
     pub(super) fn with(&self, given: &Given) -> String {
         let mut text = String::new();
         let (sets, condition) = match self {
@@ -271,12 +271,12 @@ impl Statement {
         text
     }
 
-    /// Whether the statement calls this.
+    /// Returns whether the statement contains this function call.
     pub(super) fn calls(&self, call: Term) -> bool {
         self.sets().iter().any(|set| set.to == call)
     }
 
-    /// What columns are to become, but for the author of a new row.
+    /// Returns the assignments, excluding an insert's author.
     pub(super) fn sets(&self) -> &[Set] {
         match self {
             Statement::Insert(_, sets) | Statement::Update(sets, _) => sets,

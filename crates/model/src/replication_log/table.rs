@@ -1,17 +1,17 @@
-//! The table `posts` of a replica: rows by id, each with an author, a number of likes and a time.
+//! A replica's `posts` table: rows with an id, an author, a number of likes and a timestamp.
 
 use std::fmt;
 
 use crate::ids::Word;
 
-/// The rows, by id.
+/// A table of rows, sorted by id.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Table(Vec<Row>);
 
 /// A post.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Row {
-    /// From the replica's counter, from 1.
+    /// Auto-increment id, from 1.
     pub id: u8,
     pub author: Word,
     pub likes: i32,
@@ -28,30 +28,30 @@ pub enum Column {
     At,
 }
 
-/// What stands in a row's column.
+/// The value of one column in one row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cell {
     Number(i32),
     Word(Word),
 }
 
-/// What became of one row.
+/// Before and after images of a changed row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Change {
     pub id: u8,
-    /// None where the row is new.
+    /// `None` for an insert.
     pub before: Option<Row>,
-    /// None where the row is deleted.
+    /// `None` for a delete.
     pub after: Option<Row>,
 }
 
 impl Table {
-    /// The rows, by id.
+    /// Returns the rows, sorted by id.
     pub fn rows(&self) -> &[Row] {
         &self.0
     }
 
-    /// The row of that id.
+    /// Returns the row with this id.
     pub fn row(&self, id: u8) -> Option<&Row> {
         self.0.iter().find(|row| row.id == id)
     }
@@ -68,7 +68,7 @@ impl Table {
 }
 
 impl Row {
-    /// What stands in the column.
+    /// Returns the value of a column.
     pub fn cell(&self, column: Column) -> Cell {
         match column {
             Column::Id => Cell::Number(self.id.into()),
@@ -78,7 +78,7 @@ impl Row {
         }
     }
 
-    /// Puts something into the column. Ids stay, and so does what is not of the column's kind.
+    /// Sets a column. Ignores the id column and values of the wrong type.
     pub(super) fn put(&mut self, column: Column, cell: Cell) {
         match (column, cell) {
             (Column::Author, Cell::Word(word)) => self.author = word,
@@ -90,10 +90,10 @@ impl Row {
 }
 
 impl Column {
-    /// All columns, as they stand in a row.
+    /// All columns, in order.
     pub const ALL: [Column; 4] = [Column::Id, Column::Author, Column::Likes, Column::At];
 
-    /// Its name in a statement.
+    /// Returns the column's name in statements.
     pub fn name(self) -> &'static str {
         match self {
             Column::Id => "id",
@@ -113,7 +113,7 @@ impl fmt::Display for Cell {
     }
 }
 
-/// As in a log: `author=ann likes=3 at=2000`.
+/// Writes the row as in the log: `author=ann likes=3 at=2000`.
 impl fmt::Display for Row {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "author={} likes={} at={}", self.author, self.likes, self.at)

@@ -1,4 +1,4 @@
-//! Circuit breakers as four libraries have them by default.
+//! Circuit breakers with the default settings of four libraries.
 //!
 //! | library      | opens when                                              | stays open | trial calls |
 //! |--------------|---------------------------------------------------------|------------|-------------|
@@ -7,18 +7,18 @@
 //! | Hystrix      | at least 50 % failed in 10 s, of at least 20            | 5 s        | 1           |
 //! | gobreaker    | 6 calls failed in a row                                 | 60 s       | 1           |
 //!
-//! Read in their sources: `CircuitBreakerConfig.java`, `CircuitBreakerConstants.cs`, `HystrixCommandProperties.java`,
-//! `gobreaker.go`. A time window moves on in ten steps, as those of Polly and Hystrix do. Once the pause is over, the
-//! breaker is half-open: it lets the trial calls through and refuses all others. If half of the trial calls fail, it
-//! opens again. How a call ended counts only for the state in which it began.
+//! The defaults come from `CircuitBreakerConfig.java`, `CircuitBreakerConstants.cs`, `HystrixCommandProperties.java`
+//! and `gobreaker.go`. A time window slides in ten buckets, as in Polly and Hystrix. After the open period the breaker
+//! is half-open: it admits the trial calls and rejects all others, and reopens if at least half of the trials fail. A
+//! call's result counts only if the breaker has not changed state since the call began.
 //!
-//! Left out: calls that count as slow, and the half second that Hystrix may take to look at its figures.
+//! Not modelled: slow-call thresholds, and Hystrix's half-second interval between health checks.
 
 use std::collections::VecDeque;
 
 use crate::tick::Tick;
 
-/// A library whose breaker is used, with its defaults.
+/// The library whose default circuit breaker is used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Breaker {
     Resilience4j,
@@ -27,32 +27,33 @@ pub enum Breaker {
     Gobreaker,
 }
 
-/// Over what failures are counted.
+/// The window over which failures are counted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Window {
-    /// The last so many calls.
+    /// The last n calls.
     Calls(u32),
-    /// All calls of so long.
+    /// All calls within this time.
     Time(Tick),
-    /// Calls since the last success.
+    /// Consecutive failures: the calls since the last success.
     Row,
 }
 
-/// The defaults of a library.
+/// A library's default circuit breaker settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Defaults {
     pub window: Window,
-    /// It opens when at least so many of a hundred have failed, ...
+    /// Failure rate at which the breaker opens, in percent.
     pub failed_percent: u32,
-    /// ... of at least so many.
+    /// Minimum number of calls in the window before it can open.
     pub n_min: u32,
-    /// How long it stays open.
+    /// Time for which the breaker stays open.
     pub open_for: Tick,
+    /// Number of trial calls in the half-open state.
     pub n_trials: u32,
 }
 
 impl Breaker {
-    /// What the library does if nobody sets anything.
+    /// Returns the library's default settings.
     pub fn defaults(self) -> Defaults {
         let of = |window, failed_percent, n_min, open_s, n_trials| Defaults {
             window,
@@ -70,31 +71,31 @@ impl Breaker {
     }
 }
 
-/// What a breaker does with calls.
+/// State of a circuit breaker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
-    /// Lets them through and counts failures.
+    /// Admits calls and counts failures.
     Closed,
-    /// Refuses them.
+    /// Rejects calls.
     Open,
-    /// Lets a few through as a test.
+    /// Admits a few trial calls.
     HalfOpen,
 }
 
-/// A breaker at work.
+/// A circuit breaker's state machine.
 #[derive(Clone, Debug)]
 pub struct Switch {
     defaults: Defaults,
     pub state: State,
-    /// Rises with each change of the state.
+    /// Incremented at every state change.
     era: u32,
     since: Tick,
-    /// Trial calls that were let through.
+    /// Trial calls admitted so far.
     n_tried: u32,
-    /// Of this era: how many ended, and how many of them failed.
+    /// Completed calls in the current window, and the failures among them.
     n_ended: u32,
     n_failed: u32,
-    /// The last calls, whether each failed; or pieces of time.
+    /// For a count-based window, whether each recent call failed. A time-based window uses `buckets`.
     calls: VecDeque<bool>,
     pieces: VecDeque<Piece>,
 }
@@ -107,7 +108,7 @@ struct Piece {
 }
 
 impl Switch {
-    /// A closed one that has seen nothing yet.
+    /// Creates a closed breaker.
     pub fn new(breaker: Breaker) -> Switch {
         Switch {
             defaults: breaker.defaults(),
@@ -122,7 +123,7 @@ impl Switch {
         }
     }
 
-    /// Whether a call may be made now; gives the era that [`Switch::ended`] wants to hear again.
+    /// Asks to make a call. If it is admitted, returns the generation to pass to [`CircuitBreaker::record`].
     pub fn allows(&mut self, now: Tick) -> Option<u32> {
         if self.state == State::Open && now >= self.since + self.defaults.open_for {
             self.turn(State::HalfOpen, now);
@@ -137,7 +138,7 @@ impl Switch {
         }
     }
 
-    /// Hears how a call ended that was allowed in this era.
+    /// Records the result of a call that was admitted in the given generation.
     pub fn ended(&mut self, now: Tick, era: u32, has_failed: bool) {
         if era != self.era {
             return;

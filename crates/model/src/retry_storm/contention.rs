@@ -1,11 +1,11 @@
-//! Clients that all update the same row at the same moment: what pauses do for a crowd that does not grow.
+//! Backoff and jitter under contention: a fixed set of clients that all update the same row at once.
 //!
-//! Each client reads the row and writes it. The write counts only if nobody else has written meanwhile (optimistic
-//! concurrency control); otherwise the client pauses and begins anew. Rules and times are those of Brooker's simulation
-//! (Exponential Backoff and Jitter, AWS Architecture Blog, 2015): a message takes 10 ms with a standard deviation of
-//! 2 ms, the first pause is at most 10 ms, and none is longer than 2 s.
+//! Each client reads the row and then writes it. The write succeeds only if no other client has written in between
+//! (optimistic concurrency control); otherwise the client backs off and starts again. The rules and times are those of
+//! Brooker's simulation (Exponential Backoff and Jitter, AWS Architecture Blog, 2015): a message takes 10 ms with a
+//! standard deviation of 2 ms, the first backoff is at most 10 ms, and the cap is 2 s.
 //!
-//! A stream of callers is something else: there, pauses only move the retries ([`super::Pause`]).
+//! With an open-loop stream of clients, by contrast, backoff only delays the retries ([`super::RetryBackoff`]).
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -15,49 +15,50 @@ use rand_xoshiro::rand_core::Rng;
 use crate::prng::{Stream, stream};
 use crate::tick::Tick;
 
-/// How long a client pauses after its write was refused.
+/// Backoff after a rejected write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rest {
-    /// Not at all.
+    /// No backoff.
     None,
-    /// Twice as long each time.
+    /// Exponential backoff.
     Doubling,
-    /// A random part of that ("full jitter").
+    /// Full jitter: a uniformly random fraction of the exponential backoff.
     Jitter,
-    /// A random time of up to three times the last pause ("decorrelated jitter").
+    /// Decorrelated jitter: a random delay of up to three times the previous one.
     Decorrelated,
 }
 
 impl Rest {
-    /// All of them.
+    /// All strategies.
     pub const ALL: [Rest; 4] = [Rest::None, Rest::Doubling, Rest::Jitter, Rest::Decorrelated];
 }
 
-/// What it took until every client had written.
+/// The cost of getting every client's write through.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Effort {
-    /// How many writes were sent.
+    /// Total number of write attempts.
     pub n_writes: u32,
+    /// Time at which the last client finishes.
     pub until: Tick,
 }
 
-/// Half of the first pause that doubles.
+/// Base delay: half of the first exponential backoff.
 const BASE_US: u64 = 5_000;
 const LONGEST_US: u64 = 2_000_000;
 
-/// A client on its way.
+/// A client with a message in flight.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Client {
-    /// When its next message arrives at the row.
+    /// Arrival time of its next message at the row.
     at: Tick,
     number: u16,
-    /// What it has read of the row: how many writes there had been. None if it comes to read.
+    /// The row version that it read; `None` if its next message is a read.
     seen: Option<u32>,
     n_refused: u8,
     last_us: u64,
 }
 
-/// So many clients, who begin at once.
+/// Simulates `n_clients` that all start at the same time.
 pub fn update(n_clients: u16, rest: Rest, seed: u64) -> Effort {
     let mut luck = stream(seed, "crowd", "");
     let begin = |number| Client { at: message(&mut luck), number, seen: None, n_refused: 0, last_us: BASE_US };
@@ -84,7 +85,7 @@ pub fn update(n_clients: u16, rest: Rest, seed: u64) -> Effort {
     effort
 }
 
-/// How long a message takes: twelve random numbers add up to a nearly normal one, without a float.
+/// Samples a message delay. The sum of twelve uniform numbers approximates a normal distribution without floats.
 fn message(luck: &mut Stream) -> Tick {
     let four = |word: u64| (word & 0xffff) + (word >> 16 & 0xffff) + (word >> 32 & 0xffff) + (word >> 48);
     let sum: u64 = (0..3).map(|_| four(luck.next_u64())).sum();

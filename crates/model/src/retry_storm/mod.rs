@@ -1,20 +1,22 @@
-//! Requests to a service: callers that give up and try again, a queue, and a circuit breaker between them.
+//! Retry storm simulation: clients with timeouts and retries, a request queue, and an optional circuit breaker.
 //!
-//! It shows the *metastable failure* of Bronson and others (HotOS 2021): an outage ends, and the service stays down,
-//! because everybody tries again and the servers work for people who have given up. The rules:
+//! It reproduces the *metastable failure* of Bronson and others (HotOS 2021): the service stays down after an outage
+//! has ended, because retries multiply the load and servers work on requests that have already timed out. The model:
 //!
-//! 1. A stream of callers asks, however the service is doing. Each waits for `timeout`, then gives up on this try. The
-//!    servers do not learn of that. A caller has `n_tries` in all, with a pause between them.
-//! 2. What the servers cannot begin at once waits in one queue. A full queue refuses. A refused try has failed at once.
-//! 3. A server works on one request at a time. Whatever it has begun it finishes, even if nobody waits any more.
-//! 4. A retry budget allows so many retries for each hundred first tries, and saves up what [`SAVED_FOR`] of them earn.
-//! 5. All callers share one circuit breaker ([`breaker`]). It counts tries, and while it refuses, nobody tries again.
-//! 6. Between `trouble_at` and its end something is wrong with the servers ([`Trouble`]).
+//! 1. Clients arrive in an open loop, regardless of the service's state. An attempt times out after `timeout`, without
+//!    the servers being told. A client makes up to `n_tries` attempts, with an optional backoff between them.
+//! 2. Requests wait for a server in one shared queue. A full queue rejects an attempt, which then fails immediately.
+//! 3. A server handles one request at a time, and finishes it even if its client has timed out.
+//! 4. A retry budget allows a percentage of retries per first attempt, and banks up to what [`BUDGET_WINDOW`] of them earn.
+//! 5. All clients share one circuit breaker ([`breaker`]). It counts attempts, and calls that it rejects are not retried.
+//! 6. An [`Incident`] affects the servers from `trouble_at` for `trouble_for`.
 //!
-//! A run is a [`Job`](crate::job::Job) that keeps counts for every tenth of a second, not the single requests.
-//! Time-outs end in the order in which their tries were sent, so they wait in a plain line; only pauses need a heap.
+//! Individual messages say little about an overloaded service, so a run is a [`Job`](crate::job::Job) that records counts
+//! for every tenth of a second instead of a trace. The next event is the earliest of five candidates: an arrival, a
+//! timeout, a completion, a retry, and the end of the incident. Timeouts expire in the order of their attempts, so a FIFO
+//! queue holds them; only backoffs need a heap. The closed forms are in [`crate::maths::storm`].
 //!
-//! Left out: networks, services that call others, connection pools, limits that adapt.
+//! Not modelled: network delays, chains of services, connection pools, and adaptive limits.
 
 pub mod breaker;
 pub mod contention;
@@ -28,81 +30,86 @@ pub use breaker::Breaker;
 pub use outcome::{Event, EventKind, Recovery, SLOTS_IN_SECOND, ServiceOutcome, Slot};
 pub use run::ServiceJob;
 
-/// A retry budget saves up what so many first tries earn.
+/// Number of first attempts whose earnings a retry budget can bank.
 pub const SAVED_FOR: u32 = 1_000;
-/// The first pause between two tries; each further one is twice as long.
+/// The first backoff delay; each further one doubles.
 pub const PAUSE: Tick = Tick::SECOND;
-/// How long a [`Slot`] of an outcome is.
+/// Duration of a [`Slot`].
 pub const SLOT: Tick = Tick(100_000);
 
-/// When a caller tries again.
+/// Delay before a retry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pause {
-    /// At once.
+    /// Retry immediately.
     None,
-    /// After [`PAUSE`], then after twice as long, and so on.
+    /// Exponential backoff, starting at [`BASE_BACKOFF`].
     Doubling,
-    /// After a random part of that ("full jitter").
+    /// Full jitter: a uniformly random fraction of the exponential backoff.
     Jitter,
 }
 
-/// Which request is next.
+/// Order in which queued requests are served: FIFO or LIFO.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Order {
     OldestFirst,
     NewestFirst,
 }
 
-/// What is wrong with the servers for a while.
+/// A temporary fault of the servers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Trouble {
-    /// They begin nothing. Requests wait.
+    /// The servers stall, and requests queue up.
     Stopped,
-    /// Everything takes them twice as long.
+    /// Service times double.
     Slow,
-    /// One request in ten fails at once, such as those for one of ten shards.
+    /// One request in ten fails immediately, as if one of ten shards were down.
     Shard,
-    /// Every request fails at once.
+    /// Every request fails immediately.
     Down,
 }
 
-/// All that a run depends on.
+/// All inputs of a retry storm run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Settings {
-    /// Callers a second, at least 1.
+    /// Arrival rate of new clients per second, at least 1.
     pub asked_per_s: u32,
-    /// Whether they come at random times, or evenly.
+    /// Whether arrivals are Poisson; otherwise they are evenly spaced.
     pub is_random: bool,
-    /// How long a caller waits for an answer; more than none.
+    /// Client timeout per attempt; must be positive.
     pub timeout: Tick,
-    /// At least 1, which means no retry.
+    /// Maximum attempts per client. The minimum of 1 means no retries.
     pub n_tries: u8,
+    /// Backoff before a retry.
     pub pause: Pause,
-    /// So many retries for each hundred first tries; None for as many as the callers like.
+    /// Retry budget, in retries per hundred first attempts; `None` for unlimited.
     pub budget_percent: Option<u8>,
     /// At least 1.
     pub n_servers: u8,
-    /// What all servers together can answer in a second, at least 1.
+    /// Total capacity of the servers in requests per second, at least 1.
     pub capacity_per_s: u32,
-    /// Whether requests differ in how much work they are.
+    /// Whether service times are exponential; otherwise they are constant.
     pub is_work_random: bool,
-    /// How many requests may wait; None for any number.
+    /// Maximum queue length; `None` for unbounded.
     pub queue_max: Option<u32>,
+    /// Queue discipline.
     pub order: Order,
-    /// Whether a server skips requests whose callers have given up.
+    /// Whether servers skip requests that have already timed out (deadline propagation).
     pub drops_expired: bool,
     pub breaker: Option<Breaker>,
+    /// The incident to simulate.
     pub trouble: Trouble,
+    /// Start of the incident.
     pub trouble_at: Tick,
+    /// Duration of the incident.
     pub trouble_for: Tick,
-    /// How long the run is.
+    /// Length of the run.
     pub end: Tick,
     pub seed: u64,
 }
 
 impl Settings {
-    /// The example of Bronson and others: 280 requests a second where 300 can be answered, one retry after a second,
-    /// and an outage of ten seconds.
+    /// The example of Bronson and others: 280 requests a second against a capacity of 300, one retry after a one-second
+    /// timeout, and a ten-second outage.
     pub const DEFAULT: Settings = Settings {
         asked_per_s: 280,
         is_random: true,
@@ -124,17 +131,17 @@ impl Settings {
         seed: 1,
     };
 
-    /// When the trouble is over.
+    /// Returns the time at which the incident ends.
     pub fn trouble_end(&self) -> Tick {
         self.trouble_at + self.trouble_for
     }
 }
 
-/// The earlier name of [`ServiceOutcome`].
+/// Deprecated alias of [`ServiceOutcome`].
 #[deprecated(note = "now `ServiceOutcome`")]
 pub type Outcome = ServiceOutcome;
 
-/// The earlier name of [`ServiceJob`].
+/// Deprecated alias of [`ServiceJob`].
 #[deprecated(note = "now `ServiceJob`")]
 pub type Run = ServiceJob;
 

@@ -1,4 +1,4 @@
-//! What a run came to: counts for every tenth of a second, what happened, and whether the service came back.
+//! Results of a retry storm run: counts per tenth of a second, events, and the recovery time.
 
 use std::fmt;
 
@@ -6,72 +6,74 @@ use super::{SLOT, Settings, Trouble};
 use crate::prng::{Fnv1a, short_name};
 use crate::tick::Tick;
 
-/// In a bad second, more than so many of a hundred callers fail.
+/// Percentage of failed clients above which a second counts as bad.
 const BAD_PERCENT: u32 = 10;
-/// So many bad seconds in a row are an outage; a single one is bad luck.
+/// Consecutive bad seconds that count as an outage; a single one may be noise.
 const OUTAGE_S: usize = 3;
-/// How many slots a second has.
+/// Number of slots per second.
 pub const SLOTS_IN_SECOND: usize = (Tick::SECOND.0 / SLOT.0) as usize;
 
-/// What happened in a tenth of a second.
+/// Counts for one tenth of a second.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Slot {
-    /// Callers who came.
+    /// New clients.
     pub n_asked: u32,
-    /// Tries that were sent, first ones and retries.
+    /// Attempts sent, including retries.
     pub n_sent: u32,
-    /// Tries that were answered in time.
+    /// Attempts answered before their timeout (goodput).
     pub n_answered: u32,
-    /// Tries that the servers refused.
+    /// Attempts that the servers rejected.
     pub n_refused: u32,
-    /// Tries that the breaker refused; they were not sent.
+    /// Attempts that the circuit breaker rejected without sending them.
     pub n_cut_off: u32,
-    /// Callers who gave up for good, by when their last try was sent.
+    /// Clients that gave up, counted at the time of their last attempt.
     pub n_failed: u32,
-    /// Tries in the queue at the end, and those of them that somebody still waits for.
+    /// Queue length at the end of the slot.
     pub n_waiting: u32,
+    /// Queued attempts that have not timed out.
     pub n_alive: u32,
-    /// Work that was begun in this time, and how much of it was for nobody.
+    /// Service time of the work started in this slot.
     pub worked: Tick,
+    /// The part of that work whose client times out before it completes.
     pub wasted: Tick,
 }
 
-/// Something that happened.
+/// A timestamped event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {
     pub at: Tick,
     pub what: EventKind,
 }
 
-/// What kind of event it is.
+/// The kind of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EventKind {
     Trouble(Trouble),
     TroubleOver,
-    /// The first caller gives up for good.
+    /// The first client exhausts its retries.
     FirstFailure,
-    /// From now on people get answers.
+    /// The service has recovered.
     Recovered,
-    /// The breaker refuses all calls from now on.
+    /// The circuit breaker opens.
     Opened,
-    /// It lets a few calls through as a test.
+    /// The circuit breaker admits trial calls.
     HalfOpen,
-    /// It lets all calls through.
+    /// The circuit breaker closes.
     Closed,
 }
 
-/// Whether the service came back.
+/// Whether and when the service recovered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Recovery {
-    /// It was never down for long.
+    /// There was no sustained outage.
     NeverDown,
-    /// So long after the end of the trouble, in whole seconds.
+    /// Recovered this long after the incident ended, in whole seconds.
     After(Tick),
-    /// Not within the run.
+    /// Did not recover within the run.
     StillDown,
 }
 
-/// How it went.
+/// Result of a retry storm run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServiceOutcome {
     /// One for each [`SLOT`] of the run.
@@ -86,9 +88,9 @@ impl ServiceOutcome {
         ServiceOutcome { slots: vec![Slot::default(); n_slots], events: Vec::new(), recovery: Recovery::NeverDown }
     }
 
-    /// Finds out what came of the counts; the events of callers and the breaker are there already.
+    /// Derives the recovery time from the counts, and adds the incident and recovery events.
     pub(super) fn judge(&mut self, settings: &Settings) {
-        // Who sent the last try after this may still get an answer.
+        // Attempts sent after this time may still succeed, so ignore those seconds.
         let known_s = settings.end.0.saturating_sub(settings.timeout.0) / Tick::SECOND.0;
         let seconds = self.slots.chunks(SLOTS_IN_SECOND).take(known_s as usize);
         let is_bad: Vec<bool> = seconds.map(ServiceOutcome::is_bad).collect();
@@ -122,23 +124,23 @@ impl ServiceOutcome {
         sum(|slot| slot.n_failed) * 100 > sum(|slot| slot.n_asked) * BAD_PERCENT
     }
 
-    /// The sum of a count over the run.
+    /// Sums a counter over the whole run.
     pub fn sum(&self, count: fn(&Slot) -> u32) -> u64 {
         self.slots.iter().map(|slot| u64::from(count(slot))).sum()
     }
 
-    /// How much of the servers' work was for nobody, in thousandths.
+    /// Returns the share of the servers' work that was wasted, in thousandths.
     pub fn wasted_permille(&self) -> u32 {
         let sum = |of: fn(&Slot) -> Tick| self.slots.iter().map(|slot| of(slot).0).sum::<u64>();
         (sum(|slot| slot.wasted) * 1_000).checked_div(sum(|slot| slot.worked)).unwrap_or(0) as u32
     }
 
-    /// How many tries were sent for each caller, in thousandths.
+    /// Returns the retry amplification: attempts sent per client, in thousandths.
     pub fn load_permille(&self) -> u32 {
         (self.sum(|slot| slot.n_sent) * 1_000).checked_div(self.sum(|slot| slot.n_asked)).unwrap_or(0) as u32
     }
 
-    /// A short name of all that happened: equal runs have equal ones.
+    /// Returns a short hash of the outcome.
     pub fn fingerprint(&self) -> String {
         let mut hash = Fnv1a::default();
         for slot in &self.slots {

@@ -1,4 +1,5 @@
-//! A run, event by event. The next event is the earliest of a handful of candidates, so no list of all is kept.
+//! Event loop of the retry storm simulation. The next event is the earliest of five candidates, so there is no global
+//! event queue.
 
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
@@ -12,59 +13,57 @@ use crate::maths::latency::{Latency, Leg};
 use crate::prng::{Stream, stream};
 use crate::tick::Tick;
 
-/// A try that its caller still waits for, or would.
+/// An attempt whose timeout has not expired.
 #[derive(Clone, Copy)]
 struct Try {
     sent: Tick,
-    /// 1 for the first of its caller.
+    /// Attempt number, from 1.
     nth: u8,
     state: Waiting,
-    /// Of the breaker.
+    /// The circuit breaker's generation when it was admitted.
     era: u32,
 }
 
 #[derive(Clone, Copy, PartialEq)]
 enum Waiting {
-    /// In the queue.
     Queued,
-    /// A server works on it.
     Begun,
-    /// It was answered or refused.
+    /// Answered or rejected.
     Over,
 }
 
-/// A server at work: on which try, and until when.
+/// An attempt that a server is working on, with its completion time.
 #[derive(Clone, Copy)]
 struct Work {
     until: Tick,
     number: u32,
 }
 
-/// A run that is being worked out.
+/// A retry storm run as a resumable job. One unit of work is one event.
 pub struct ServiceJob {
     settings: Settings,
     now: Tick,
     ask_at: Tick,
-    /// The tries whose time-out is still to come, by number from `n_over` on.
+    /// Attempts whose timeout has not expired, numbered consecutively from `n_expired`.
     tries: VecDeque<Try>,
-    /// How many tries are past their time-out. All that have a smaller number have nobody who waits.
+    /// Number of attempts whose timeout has expired. No client waits for an attempt with a lower number.
     n_over: u32,
-    /// The numbers of the tries that no server has begun.
+    /// Numbers of the attempts that are waiting for a server.
     queue: VecDeque<u32>,
-    /// How many of the queue somebody still waits for.
+    /// Number of queued attempts that have not timed out.
     n_alive: u32,
     working: Vec<Work>,
-    /// When the first of them is done; looked up once for each that ends, since there may be a hundred.
+    /// Earliest completion time in `working`. Cached, since there may be a hundred servers.
     done_at: Tick,
-    /// When a caller tries again, and for the how manieth time.
+    /// Pending retries: time and attempt number.
     pauses: BinaryHeap<Reverse<(Tick, u8)>>,
-    /// Hundredths of a retry that the budget has saved.
+    /// Balance of the retry budget, in hundredths of a retry.
     saved: u32,
     breaker: Option<Switch>,
     gaps: (Latency, Stream),
     work: (Latency, Stream),
     luck: Stream,
-    /// Whether anybody has given up for good.
+    /// Whether any client has given up.
     has_lost: bool,
     outcome: ServiceOutcome,
 }
@@ -102,12 +101,12 @@ impl ServiceJob {
         self.now + gap.draw(Leg::Read, false, luck)
     }
 
-    /// Does what comes next, unless the run is over.
+    /// Processes the next event. Returns false once the run is over.
     fn step(&mut self) -> bool {
         let done = self.done_at;
         let timed_out = self.tries.front().map_or(Tick(u64::MAX), |front| front.sent + self.settings.timeout);
         let again = self.pauses.peek().map_or(Tick(u64::MAX), |Reverse((at, _))| *at);
-        // The servers have to begin again when the trouble is over.
+        // Stalled servers must resume when the incident ends.
         let mended = if self.now < self.settings.trouble_end() { self.settings.trouble_end() } else { Tick(u64::MAX) };
         let next = done.min(timed_out).min(again).min(mended).min(self.ask_at);
         if next > self.settings.end {
@@ -141,12 +140,12 @@ impl ServiceJob {
 
     fn slot_at(&mut self, at: Tick) -> &mut Slot {
         let at = (at.0 / SLOT.0) as usize;
-        // The run's last moment has no slot of its own.
+        // The run's final instant belongs to the last slot.
         let last = self.outcome.slots.len() - 1;
         &mut self.outcome.slots[at.min(last)]
     }
 
-    /// Notes how long the queue was at the end of each slot that ends before a time.
+    /// Records the queue length in every slot that ends by `next`.
     fn mark_until(&mut self, next: Tick) {
         let (from, until) = ((self.now.0 / SLOT.0) as usize, (next.0 / SLOT.0) as usize);
         let (n_waiting, n_alive) = (self.queue.len() as u32, self.n_alive);
@@ -160,7 +159,7 @@ impl ServiceJob {
         is_on.then_some(self.settings.trouble)
     }
 
-    /// A caller sends its nth try.
+    /// Sends a client's `nth` attempt.
     fn send(&mut self, nth: u8) {
         let Some(era) = self.ask_breaker() else {
             self.slot().n_cut_off += 1;
@@ -190,13 +189,13 @@ impl ServiceJob {
         }
     }
 
-    /// Whether the breaker lets a call through, and in which of its eras.
+    /// Asks the circuit breaker to admit a call, and returns its generation if it does.
     fn ask_breaker(&mut self) -> Option<u32> {
         let now = self.now;
         self.with_breaker(|breaker| breaker.allows(now)).unwrap_or(Some(0))
     }
 
-    /// Does something with the breaker, if there is one, and notes whether that changed its state.
+    /// Runs `act` on the circuit breaker, if there is one, and records any state change.
     fn with_breaker<T>(&mut self, act: impl FnOnce(&mut Switch) -> T) -> Option<T> {
         let breaker = self.breaker.as_mut()?;
         let before = breaker.state;
@@ -213,7 +212,7 @@ impl ServiceJob {
         Some(result)
     }
 
-    /// A try has failed: its caller tries again or gives up.
+    /// Handles a failed attempt: the client retries or gives up.
     fn fail(&mut self, Try { sent, nth, era, .. }: Try) {
         let now = self.now;
         self.with_breaker(|breaker| breaker.ended(now, era, true));
@@ -238,7 +237,7 @@ impl ServiceJob {
         }
     }
 
-    /// The oldest try has reached its time-out.
+    /// Expires the oldest attempt.
     fn give_up(&mut self) {
         let Some(given_up) = self.tries.pop_front() else { return };
         self.n_over += 1;
@@ -250,7 +249,7 @@ impl ServiceJob {
         self.fail(given_up);
     }
 
-    /// A caller gives up for good, whose last try was sent at that time.
+    /// Records that a client has given up after its last attempt, sent at `sent`.
     fn lose(&mut self, sent: Tick) {
         if !std::mem::replace(&mut self.has_lost, true) {
             self.outcome.events.push(Event { at: self.now, what: EventKind::FirstFailure });
@@ -258,13 +257,13 @@ impl ServiceJob {
         self.slot_at(sent).n_failed += 1;
     }
 
-    /// The try of that number, if its time-out is still to come.
+    /// Returns the attempt with this number, unless its timeout has expired.
     fn waiting(&mut self, number: u32) -> Option<&mut Try> {
         let at = number.checked_sub(self.n_over)?;
         self.tries.get_mut(at as usize)
     }
 
-    /// A server has finished a request.
+    /// Completes a server's request.
     fn finish(&mut self) {
         let Some(at) = self.working.iter().position(|work| work.until == self.now) else { return };
         let Work { number, .. } = self.working.swap_remove(at);
@@ -281,7 +280,7 @@ impl ServiceJob {
         self.working.len() < usize::from(self.settings.n_servers) && self.trouble() != Some(Trouble::Stopped)
     }
 
-    /// Idle servers begin what waits.
+    /// Assigns queued requests to idle servers.
     fn begin(&mut self) {
         while !self.queue.is_empty() && self.has_idle() {
             let next = match self.settings.order {

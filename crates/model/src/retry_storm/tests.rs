@@ -1,5 +1,5 @@
-//! What runs have in common whatever their settings, and the breakers' published behaviour. The figures of storms stand
-//! beside their formulae, in `maths::storm`.
+//! Invariant tests of the retry storm simulation, and tests of the circuit breakers' published behaviour. Comparisons
+//! with formulae are in `maths::storm`.
 
 use super::breaker::{State, Switch};
 use super::*;
@@ -9,7 +9,7 @@ use rand_xoshiro::rand_core::Rng;
 
 const BREAKERS: [Breaker; 4] = [Breaker::Resilience4j, Breaker::Polly, Breaker::Hystrix, Breaker::Gobreaker];
 
-/// Settings that use each rule at least once.
+/// Returns settings that exercise every feature at least once.
 fn samples() -> Vec<Settings> {
     let default = Settings { end: Tick(60_000_000), ..Settings::DEFAULT };
     vec![
@@ -30,7 +30,7 @@ fn everybody_who_asked_has_an_answer_or_failed_or_waits() {
         let (asked, sent) = (outcome.sum(|slot| slot.n_asked), outcome.sum(|slot| slot.n_sent));
         let (answered, failed) = (outcome.sum(|slot| slot.n_answered), outcome.sum(|slot| slot.n_failed));
         let waiting = asked - answered - failed;
-        // Whoever asked in the last seconds may still wait, once for each try and pause.
+        // Recent clients may still be waiting, for up to one timeout and backoff per attempt.
         let longest = u64::from(settings.n_tries) * (settings.timeout.0 + (PAUSE.0 << settings.n_tries));
         assert!(waiting <= u64::from(settings.asked_per_s) * 2 * longest / Tick::SECOND.0, "{settings:?}: {waiting}");
         let refused = outcome.sum(|slot| slot.n_cut_off);
@@ -70,7 +70,7 @@ fn a_run_tells_what_happened_in_order() {
     assert!(outcome.events.iter().any(|event| event.what == EventKind::HalfOpen));
 }
 
-/// When a breaker opens that sees a call every so often, of which some fail.
+/// Returns when a breaker opens, given one call every `gap` whose failures `fails` decides.
 fn opens_after(breaker: Breaker, gap: Tick, n_calls: u64, mut fails: impl FnMut() -> bool) -> Option<Tick> {
     let mut switch = Switch::new(breaker);
     (1..=n_calls).map(|nth| Tick(gap.0 * nth)).find(|now| {
@@ -80,14 +80,15 @@ fn opens_after(breaker: Breaker, gap: Tick, n_calls: u64, mut fails: impl FnMut(
     })
 }
 
-/// The figures are those of a simulation written from the libraries' sources, apart from this one.
+/// The figures come from an independent simulation based on the libraries' sources.
 #[test]
 fn with_two_calls_a_second_a_breaker_may_never_open() {
     let after = BREAKERS.map(|breaker| opens_after(breaker, Tick(500_000), 7_200, || true));
     assert_eq!(after, [Some(Tick(50_000_000)), None, Some(Tick(10_000_000)), Some(Tick(3_000_000))]);
 }
 
-/// The same source: Polly after 4.7 ± 1.5 s in the mean, resilience4j and Hystrix never within an hour.
+/// In the independent simulation Polly opens after a mean of 4.7 ± 1.5 s, and resilience4j and Hystrix not within an
+/// hour.
 #[test]
 fn one_broken_shard_in_ten_opens_polly_and_no_other() {
     let gap = Tick(10_000);
@@ -103,7 +104,7 @@ fn one_broken_shard_in_ten_opens_polly_and_no_other() {
     }
 }
 
-/// How long each stays open and how many trial calls it allows, as the libraries' sources have it.
+/// Open periods and trial calls as in the libraries' sources.
 #[test]
 fn an_open_breaker_waits_then_lets_its_trial_calls_decide() {
     for (breaker, (open_s, n_trials)) in BREAKERS.into_iter().zip([(60, 10), (5, 1), (5, 1), (60, 1)]) {

@@ -1,3 +1,3 @@
-//! What a disk still holds when somebody reads it again.
+//! Storage durability: what survives on disk after a crash.
 
 pub mod power_cut;

@@ -1,128 +1,131 @@
-//! A change of several pages, and a power cut at any moment.
+//! Crash consistency of a multi-page update, with or without a write-ahead log, for a power cut at any step.
 //!
-//! A program writes pages, and perhaps a log first. What it writes waits in memory until the program *forces* it to
-//! disk. Until then, each block may be on the disk or not, by itself and in any order.
+//! A program writes pages, optionally logging them first. Writes stay in the page cache until the program *forces* them
+//! to disk with fsync. Until then each block may or may not be on disk, independently and in any order.
 //!
 //! ```text
-//! write pages, force        the power fails before “force”: 2 1 1 is on the disk, and nobody can read that
+//! write pages, fsync        a power cut before the fsync can leave versions 2 1 1 on disk: a torn update
 //! ```
 //!
-//! [`cuts`] takes every step as the last one, finds every disk that can be left then, and starts the machine again: if
-//! the log has a whole entry, recovery copies it over the pages. No luck is involved, so what holds for all these disks
-//! always holds. The simulator is not used here: it knows when a machine crashes, but not which blocks its disk has
-//! written by then.
+//! [`cuts`] treats each step as the last and enumerates every disk state that is possible then. Each state is
+//! recovered: if the log has a complete entry, it is redone over the pages. There is no randomness, so a property that
+//! holds for all these states always holds. The simulator is not used because it knows when a machine crashes, but not
+//! which blocks have reached the disk.
 //!
-//! After a failed force, Linux file systems call the pages clean, so the next force has nothing to do and succeeds
-//! (Rebello and others, *Can Applications Recover from fsync Failures?*, 2020). Which of the blocks had reached the
-//! disk by then is open, and so it stays.
+//! After a failed fsync, Linux file systems mark the pages clean, so a retry succeeds without writing anything (Rebello
+//! and others, *Can Applications Recover from fsync Failures?*, 2020). Which of those blocks reached the disk remains
+//! undetermined.
 //!
-//! What is left out: undoing what was never committed (the other half of ARIES), file systems' own journals, and
-//! pages of which only some bytes have changed. A page here is a block that a disk writes completely or not at all.
+//! Not modelled: undo of uncommitted changes (the other half of ARIES), file system journals, and torn writes within a
+//! page. A page here is a block that the disk writes atomically.
 
 use std::collections::BTreeSet;
 
-/// Something that the program does to save the change.
+/// A step in saving the update.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Step {
-    /// It writes the new pages to the log, and then a mark that the entry ends here.
+    /// Writes the new pages to the log, followed by an end marker (the commit record).
     Log,
+    /// Fsyncs the log.
     ForceLog,
-    /// It tells the client that the change is saved.
+    /// Acknowledges the update to the client.
     Tell,
-    /// It writes the new pages to their places.
+    /// Writes the new pages in place.
     Pages,
+    /// Fsyncs the pages.
     ForcePages,
-    /// It removes the mark from the log, so that recovery no longer finds the entry.
+    /// Removes the end marker from the log, so that recovery ignores the entry.
     Clear,
 }
 
-/// What comes of a force.
+/// Behaviour of fsync.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Force {
-    /// It ends when all is on the disk.
+    /// Returns once everything is on disk.
     Works,
-    /// The first one that has something to do fails. The program repeats it, and that succeeds without writing
-    /// anything.
+    /// The first fsync with dirty blocks fails. The program retries, and the retry succeeds without writing anything.
     FailsOnce,
-    /// The disk says “done” and has everything in a cache that needs power.
+    /// The disk reports success while the data is still in a volatile cache.
     Lies,
 }
 
-/// How a change is saved.
+/// The procedure for saving an update.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
-    /// In their order, each once at most.
+    /// The steps in order, each at most once.
     pub steps: Vec<Step>,
-    /// So many pages change, from 1 to [`PAGES_MAX`].
+    /// Number of pages updated, from 1 to [`PAGES_MAX`].
     pub n_pages: u8,
-    /// Whether recovery compares a checksum, and so notices an entry that is not all there.
+    /// Whether recovery verifies a checksum, and so detects an incomplete log entry.
     pub has_checksum: bool,
+    /// Behaviour of fsync.
     pub force: Force,
 }
 
-/// The most pages that a change has. Each block more doubles the number of disks.
+/// Maximum number of pages in an update. Each further block doubles the number of disk states.
 pub const PAGES_MAX: u8 = 4;
 
-/// What a power cut has left on the disk, and what the client had been told.
+/// A disk state after a power cut, and whether the client had been acknowledged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Disk {
-    /// Whether the client had been told that the change is saved.
+    /// Whether the update had been acknowledged to the client.
     pub is_told: bool,
-    /// A bit for each page that is new.
+    /// Bit mask of the pages that are new on disk.
     pages: u8,
-    /// A bit for each page that the log has, and [`END`] for the mark at its end.
+    /// Bit mask of the pages in the log, plus [`END`] for the end marker.
     log: u8,
 }
 
-/// The mark at the end of a log entry, among the bits of its pages.
+/// The bit of `Disk::log` that represents the end marker.
 const END: u8 = 1 << PAGES_MAX;
 
-/// A page, once the machine has started again.
+/// Contents of a page after recovery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Page {
     Old,
     New,
-    /// What stood in the log before, copied from a place that the new page never reached.
+    /// Stale log contents, copied from a log block that the new page never reached.
     Garbage,
 }
 
-/// What has become of the change, once the machine has started again.
+/// State of the update after recovery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Fate {
-    /// Nothing has changed, and nobody was told that it had.
+    /// The update is absent, and was not acknowledged.
     Old,
+    /// The update is complete.
     New,
-    /// Some pages are not what the others are.
+    /// A torn update: the pages are inconsistent.
     Half,
-    /// Nothing has changed, although the client was told that it is saved.
+    /// The update is absent, although it was acknowledged.
     Lost,
 }
 
-/// A power cut during or after a step.
+/// A power cut during or just after a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cut {
     pub after: Step,
-    /// Every disk that can be left, each once.
+    /// All distinct disk states that are possible.
     pub disks: Vec<Disk>,
 }
 
 impl Disk {
-    /// Whether the page of that number, from 0, is new on the disk.
+    /// Returns whether the page with this index is new on disk.
     pub fn has_page(self, page: u8) -> bool {
         self.pages >> page & 1 == 1
     }
 
-    /// Whether the log has the page of that number, from 0.
+    /// Returns whether the log contains the page with this index.
     pub fn has_logged(self, page: u8) -> bool {
         self.log >> page & 1 == 1
     }
 
-    /// Whether the log has the mark that its entry ends.
+    /// Returns whether the log has its end marker.
     pub fn has_end(self) -> bool {
         self.log & END != 0
     }
 
-    /// The pages after recovery.
+    /// Returns the pages after recovery.
     pub fn recovered(self, plan: &Plan) -> impl Iterator<Item = Page> {
         let is_whole = self.log == blocks(plan) | END;
         let is_copied = self.has_end() && (is_whole || !plan.has_checksum);
@@ -133,7 +136,7 @@ impl Disk {
         })
     }
 
-    /// What recovery makes of the change.
+    /// Returns the state of the update after recovery.
     pub fn fate(self, plan: &Plan) -> Fate {
         let is_all = |page: Page| self.recovered(plan).all(|other| other == page);
         match (is_all(Page::New), is_all(Page::Old)) {
@@ -145,12 +148,12 @@ impl Disk {
     }
 }
 
-/// A bit for each page.
+/// Returns a mask with one bit per page.
 fn blocks(plan: &Plan) -> u8 {
     (1 << plan.n_pages.min(PAGES_MAX)) - 1
 }
 
-/// A block that was written.
+/// A block write issued by the program.
 struct Write {
     is_log: bool,
     bit: u8,
@@ -160,14 +163,14 @@ struct Write {
 
 #[derive(Clone, Copy, PartialEq)]
 enum State {
-    /// It may be on the disk or not, until it is forced.
+    /// Not yet fsynced, so it may or may not be on disk.
     Open,
     OnDisk,
-    /// It may be on the disk or not, and no force will change that.
+    /// Marked clean by a failed fsync: it may or may not be on disk, and later fsyncs skip it.
     GivenUp,
 }
 
-/// A power cut after each step, with every disk that it can leave.
+/// Returns the possible disk states for a power cut after each step.
 pub fn cuts(plan: &Plan) -> Vec<Cut> {
     let mut writes: Vec<Write> = Vec::new();
     let (mut is_told, mut will_fail) = (false, plan.force == Force::FailsOnce);
@@ -194,7 +197,7 @@ pub fn cuts(plan: &Plan) -> Vec<Cut> {
     plan.steps.iter().map(cut).collect()
 }
 
-/// All disks that these writes can leave: whatever is not forced may have arrived or not.
+/// Enumerates the disk states that these writes can leave, with every subset of the unsynced ones applied.
 fn left(writes: &[Write], is_told: bool) -> Vec<Disk> {
     let mut disks = BTreeSet::from([Disk { is_told, pages: 0, log: 0 }]);
     for write in writes {
@@ -213,7 +216,7 @@ fn left(writes: &[Write], is_told: bool) -> Vec<Disk> {
     disks.into_iter().collect()
 }
 
-/// Every disk that a power cut can leave at any moment, each once.
+/// Returns the distinct disk states over all crash points.
 pub fn all_disks(cuts: &[Cut]) -> BTreeSet<Disk> {
     cuts.iter().flat_map(|cut| cut.disks.iter().copied()).collect()
 }
@@ -230,14 +233,14 @@ mod tests {
         Plan { steps: steps.to_vec(), n_pages: 3, has_checksum: true, force: Force::Works }
     }
 
-    /// How many disks can be left; in how many the change is half there; in how many it is lost.
+    /// Counts the possible disk states: all, the torn ones, and those with a lost update.
     fn count(plan: &Plan) -> [usize; 3] {
         let disks = all_disks(&cuts(plan));
         let with = |fate| disks.iter().filter(|disk| disk.fate(plan) == fate).count();
         [disks.len(), with(Fate::Half), with(Fate::Lost)]
     }
 
-    /// The figures of an independent enumeration in Python, which knows blocks as a list and not as bits.
+    /// The figures come from an independent enumeration in Python, which uses lists of blocks instead of bit masks.
     #[test]
     fn every_order_leaves_as_many_disks_as_an_independent_count_finds() {
         let table: &[(&str, Plan, [usize; 3])] = &[
@@ -255,8 +258,8 @@ mod tests {
         }
     }
 
-    /// The same count has 24 disks, 6 of them half changed and 1 without the saved change, where a failed force writes
-    /// nothing at all. Here some blocks may have arrived before it.
+    /// If a failed fsync writes nothing at all, the independent enumeration finds 24 states, 6 of them torn and 1 lost.
+    /// Our model also allows some blocks to have arrived, so filter those out.
     #[test]
     fn a_force_that_fails_before_anything_has_arrived_leaves_fewer_disks() {
         let plan = Plan { force: Force::FailsOnce, ..plan(LOGGED) };
@@ -275,7 +278,7 @@ mod tests {
         }
     }
 
-    /// Every way to choose some of the steps and put them in order.
+    /// Visits every ordered selection of the steps.
     fn orders(chosen: &mut Vec<Step>, visit: &mut dyn FnMut(&[Step])) {
         visit(chosen);
         for step in LOGGED {
@@ -296,7 +299,7 @@ mod tests {
             let is_in_log = |then| is_before(Log, ForceLog) && is_before(ForceLog, then);
             let is_in_place = is_before(Pages, ForcePages);
             let [_, n_half, n_lost] = count(&plan(steps));
-            // Pages may be touched only once the log is safe, and the log only be cleared once the pages are.
+            // Write pages only once the log is durable, and clear the log only once the pages are.
             let is_cleared_late = is_in_place && is_before(ForcePages, Clear);
             if is_in_log(Pages) && is_in_log(Tell) && is_cleared_late {
                 assert_eq!((n_half, n_lost), (0, 0), "{steps:?}");

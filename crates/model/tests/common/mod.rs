@@ -1,4 +1,4 @@
-//! Generated diagrams for the property tests.
+//! Proptest strategies for block diagrams, and a reference evaluator.
 
 use std::collections::BTreeMap;
 
@@ -7,12 +7,12 @@ use faultline_model::decimal::Decimal;
 use faultline_model::tick::{Period, Tick};
 use proptest::prelude::*;
 
-/// A name that the caller knows to be one.
+/// Parses a component name that is known to be valid.
 pub fn name(text: &str) -> Name {
     text.parse().expect(text)
 }
 
-/// Any value, of any of the four kinds.
+/// Generates availability specifications of all four kinds.
 pub fn specs() -> impl Strategy<Value = Spec> {
     let mttr = || proptest::option::of((1u64..100_000_000_000).prop_map(Tick));
     let decimal =
@@ -32,13 +32,13 @@ pub fn specs() -> impl Strategy<Value = Spec> {
     ]
 }
 
-/// Values in tenths of a per cent, so that exact results fit into 128 bits.
+/// Generates availabilities in tenths of a per cent, so that exact results fit in 128 bits.
 pub fn tenths() -> impl Strategy<Value = Spec> {
     let often_high = prop_oneof![0u64..=1_000, 900u64..=1_000];
     often_high.prop_map(|tenths| Spec::Percent { up: Decimal::new(tenths, 1).expect("few digits"), mttr: None })
 }
 
-/// Any diagram with values from `specs`; components repeat often.
+/// Generates diagrams with values from `specs`. Components are often shared.
 pub fn diagrams(specs: impl Strategy<Value = Spec>) -> impl Strategy<Value = Diagram> {
     let leaf = proptest::sample::select(&["a", "b", "c", "d", "größe", "e.1-x_Y"][..]);
     let leaf = leaf.prop_map(|text| Block::Component(name(text)));
@@ -66,7 +66,7 @@ pub fn diagrams(specs: impl Strategy<Value = Spec>) -> impl Strategy<Value = Dia
     })
 }
 
-/// Gives the components of each replicated part names of their own, as the notation demands.
+/// Gives the components inside each replicated block unique names, as the notation requires.
 fn separate(block: &mut Block, n_replicas: &mut u32, around: u32) {
     match block {
         Block::Component(own) if around > 0 => *own = name(&format!("{own}-{around}")),
@@ -89,7 +89,8 @@ fn collect(block: &Block, visit: &mut impl FnMut(&Name)) {
     }
 }
 
-/// Each instance of a diagram by its id, with a function of the ids that are up: written without the model's structure.
+/// Evaluates a block's structure function from the state of each instance id. This is independent of the model's own
+/// implementation.
 pub fn is_up(block: &Block, copy: &str, is_instance_up: &mut dyn FnMut(&str) -> bool) -> bool {
     let mut count = |members: &[Block]| {
         let states: Vec<bool> = members.iter().map(|member| is_up(member, copy, is_instance_up)).collect();

@@ -1,44 +1,44 @@
-//! Scenarios by chance: a protocol, a network and any steps of the notation.
+//! Proptest strategies for scenarios: a protocol, a network and steps.
 
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
 
-/// A scenario in parts, so that a test may put in its own.
+/// A generated scenario, in parts that a test can replace.
 #[derive(Clone, Debug)]
 pub struct Chance {
-    /// The line of the protocol.
+    /// The protocol line.
     pub protocol: String,
-    /// The words of the network's line.
+    /// The parameters of the network line.
     pub network: String,
-    /// Steps in the order of the lines.
+    /// One step per line.
     pub steps: Vec<String>,
 }
 
-/// How faulty steps may be.
+/// The kinds of step to generate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Clients ask, and messages wait.
+    /// Requests, and steps that delay or duplicate messages but lose none.
     Harmless,
-    /// All that the notation has.
+    /// Also crashes, partitions and drops.
     Any,
 }
 
 impl Chance {
-    /// The scenario's text.
+    /// Returns the scenario's text.
     pub fn text(&self) -> String {
         format!("{}\nnetwork {}\n{}", self.protocol, self.network, self.steps.join("\n"))
     }
 }
 
-/// Any protocol on a network that may lose and copy, with any steps.
+/// Generates any protocol, on a network with loss and duplication, with any steps.
 pub fn any() -> impl Strategy<Value = Chance> {
     let protocol =
         prop_oneof![consensus(), leaderless(), multi_leader(), raft(), raft_without_a_rule(), single_leader()];
     chances(protocol.boxed(), network().boxed(), Kind::Any)
 }
 
-/// A scenario of these parts.
+/// Generates scenarios from these strategies.
 pub fn chances(
     protocol: BoxedStrategy<String>,
     network: BoxedStrategy<String>,
@@ -90,7 +90,7 @@ pub fn multi_leader() -> BoxedStrategy<String> {
     parts.prop_map(join).boxed()
 }
 
-/// Raft with all its rules.
+/// Generates Raft with all safety rules.
 pub fn raft() -> BoxedStrategy<String> {
     let times = (select(&[20, 50][..]), select(&[60, 150][..]), select(&[0, 50, 150][..]));
     let parts = (1u8..=5, times, select(&["off", "on"][..]));
@@ -124,13 +124,13 @@ pub fn single_leader() -> BoxedStrategy<String> {
     (log, failover).prop_map(join).boxed()
 }
 
-/// A network that may lose and copy messages.
+/// Generates a network that may lose and duplicate messages.
 pub fn network() -> BoxedStrategy<String> {
     let faults = (select(&[0u8, 10, 50][..]), select(&[0u8, 20, 100][..]));
     (calm(), faults).prop_map(|(calm, (loss, dup))| format!("{calm} loss={loss}% dup={dup}%")).boxed()
 }
 
-/// One that does not.
+/// Generates a network without loss or duplication.
 pub fn calm() -> BoxedStrategy<String> {
     let latency = select(&["0ms", "1ms", "2ms..8ms", "lnkd-ssd", "wan"][..]);
     let times = (select(&[3, 30, 200][..]), select(&[0, 60][..]), select(&[0, 12][..]));
@@ -143,7 +143,7 @@ pub fn calm() -> BoxedStrategy<String> {
     parts.prop_map(join).boxed()
 }
 
-/// A step in the first 80 ms, for up to five replicas, three clients and two keys.
+/// Generates a step in the first 80 ms, for up to five replicas, three clients and two keys.
 pub fn step(kind: Kind) -> BoxedStrategy<String> {
     let deed = match kind {
         Kind::Harmless => prop_oneof![3 => ask(), 2 => wait()].boxed(),
@@ -177,7 +177,7 @@ fn ask() -> BoxedStrategy<String> {
         .boxed()
 }
 
-/// A client adds to a number.
+/// Generates an increment step.
 pub fn increment() -> BoxedStrategy<String> {
     let target = prop_oneof![Just(String::new()), replica().prop_map(|replica| format!("{replica} "))];
     (0u32..800, 0u8..3, target, 1u32..9)
@@ -201,7 +201,7 @@ fn wait() -> BoxedStrategy<String> {
     .boxed()
 }
 
-/// A fault in the first 80 ms.
+/// Generates a fault in the first 80 ms.
 pub fn fault_step() -> BoxedStrategy<String> {
     (0u32..800, prop_oneof![wait(), fault()]).prop_map(|(at, deed)| format!("{} {deed}", tenths_as_ms(at))).boxed()
 }
@@ -226,7 +226,7 @@ fn message() -> BoxedStrategy<String> {
     (0u32..90).prop_map(|message| format!("m{message}")).boxed()
 }
 
-/// Two groups of endpoints, cut both ways or one way.
+/// Generates the links between two groups of endpoints, in one direction or both.
 fn links() -> BoxedStrategy<String> {
     let sides = vec(any_side(), 8).prop_filter_map("both sides have members", |sides| {
         let names = ["r0", "r1", "r2", "r3", "r4", "c0", "c1", "c2"];
@@ -240,7 +240,7 @@ fn links() -> BoxedStrategy<String> {
     (sides, select(&["|", ">"][..])).prop_map(|((left, right), sign)| format!("{left} {sign} {right}")).boxed()
 }
 
-/// Neither side, the left or the right.
+/// Generates 0 for neither side, 1 for the left or 2 for the right.
 fn any_side() -> impl Strategy<Value = u8> {
     0u8..3
 }

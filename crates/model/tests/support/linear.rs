@@ -1,11 +1,11 @@
-//! A linearizability test by trying every order: an oracle for small histories, written without the model's own check.
+//! A brute-force linearizability oracle for small histories, independent of the model's checker.
 
 use std::collections::BTreeSet;
 
 use faultline_model::history::{Command, Operation, Outcome, Seen};
 use faultline_model::ids::Word;
 
-/// Whether one copy that changes at once could have given these answers. At most 60 operations for each key.
+/// Returns whether the history is linearizable. Supports at most 60 operations per key.
 pub fn is_linearizable(history: &[Operation]) -> bool {
     let keys: BTreeSet<Word> = history.iter().map(|operation| operation.key).collect();
     keys.into_iter().all(|key| {
@@ -15,12 +15,12 @@ pub fn is_linearizable(history: &[Operation]) -> bool {
     })
 }
 
-/// Whether there is anything to explain or that explains: not a read without an answer, nor what was refused.
+/// Returns whether an operation constrains the linearization. Unanswered reads and refused operations do not.
 fn has_said_or_done(operation: &Operation) -> bool {
     operation.outcome.is_answer() || operation.action.is_write() && operation.outcome.may_have_effect()
 }
 
-/// Whether what is not yet in `done` can follow on what the copy holds.
+/// Returns whether the operations not in the bitmask `done` can be linearized, starting from the register's value.
 fn has_order(all: &[&Operation], done: u64, now: Option<&Seen>, tried: &mut BTreeSet<(u64, String)>) -> bool {
     let is_open = |at: usize| done >> at & 1 == 0;
     if (0..all.len()).all(|at| !is_open(at) || !all[at].outcome.is_answer()) {
@@ -29,7 +29,7 @@ fn has_order(all: &[&Operation], done: u64, now: Option<&Seen>, tried: &mut BTre
     if !tried.insert((done, format!("{now:?}"))) {
         return false;
     }
-    // Nothing may come before what had ended when it began.
+    // An operation cannot precede one that returned before it was invoked.
     let first_end = (0..all.len()).filter(|at| is_open(*at)).filter_map(|at| end(all[at])).min();
     let can_be_next = |at: usize| is_open(at) && first_end.is_none_or(|end| all[at].invoked <= end);
     (0..all.len()).filter(|at| can_be_next(*at)).any(|at| {
@@ -47,7 +47,7 @@ fn has_order(all: &[&Operation], done: u64, now: Option<&Seen>, tried: &mut BTre
     })
 }
 
-/// When it had ended for sure.
+/// Returns the response time of an operation with a definite outcome.
 fn end(operation: &Operation) -> Option<faultline_model::tick::Tick> {
     operation.returned.filter(|_| operation.outcome.is_answer())
 }

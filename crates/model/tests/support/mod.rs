@@ -1,7 +1,7 @@
-//! Scenarios as text, for the tests of the simulator: a line for the protocol, perhaps one for the network, and steps.
+//! A text format for test scenarios: a protocol line, an optional network line, and steps.
 //!
 //! ```text
-//! # A sentence on what happens.
+//! # A comment that describes the scenario.
 //! leaderless n=3 r=2 w=2 repair=async
 //! network latency=2ms..8ms loss=10% seed=7 clients=2
 //! 0 crash r2
@@ -29,7 +29,7 @@ use faultline_model::world::{Routing, Run, Setup, TIME_MAX, World, run, run_unti
 
 const CONFLICTS: [Conflicts; 3] = [Conflicts::LastWriteWins, Conflicts::Siblings, Conflicts::Merge];
 
-/// A protocol with its configuration.
+/// Any protocol with its configuration.
 #[derive(Clone, Debug)]
 pub enum Cluster {
     Consensus(Consensus),
@@ -39,45 +39,45 @@ pub enum Cluster {
     SingleLeader(SingleLeader),
 }
 
-/// What is done with a run, whatever its protocol.
+/// A way to run a scenario that is generic over the protocol.
 pub trait Ask {
     type Answer;
     fn ask<P: Protocol<Replica: Debug> + 'static>(&self, protocol: &P, setup: &Setup) -> Self::Answer;
 }
 
-/// The story of a run and what its replicas hold at the end.
+/// A runner that returns the event log and the replicas' final values as text.
 pub struct Story;
 
-/// A run, or its beginning.
+/// A runner that executes all or part of a scenario.
 #[derive(Clone, Copy, Debug)]
 pub enum Part {
     Whole,
-    /// Up to and including a time.
+    /// Stops after this time.
     Until(Tick),
-    /// The whole, with a rest at a time.
+    /// Runs to the end, with a pause at this time.
     Resting(Tick),
 }
 
-/// What came of a run, whatever its protocol.
+/// A run with the protocol's types erased.
 pub struct Ran {
     pub recording: Box<dyn Recording>,
-    /// What the replicas look like when printed.
+    /// Each replica's `Debug` output.
     pub replicas: Vec<String>,
 }
 
-/// What is left at the end of a run, whatever its protocol.
+/// A runner that returns the [`FinalState`].
 pub struct Rest;
 
-/// What came of a run, and what each replica holds and whether it is up.
+/// A run's trace, with each replica's final stored values and whether it is up.
 pub struct Left {
     pub recording: Box<dyn Recording>,
     pub replicas: Vec<(Vec<Holding>, bool)>,
 }
 
-/// Parameters such as `n=3 r=2`; whoever takes one takes it out.
+/// Parameters such as `n=3 r=2`. Reading one removes it, so that unknown ones can be reported.
 struct Words<'a>(Vec<(&'a str, &'a str)>);
 
-/// Reads a scenario.
+/// Parses a scenario.
 pub fn parse(text: &str) -> (Cluster, Setup) {
     let lines: Vec<&str> = text.lines().map(str::trim).filter(|line| !line.starts_with('#')).collect();
     let (first, rest) = lines.split_first().expect("a line for the protocol");
@@ -135,7 +135,7 @@ fn parse_cluster(line: &str, setup: &mut Setup) -> Cluster {
     cluster
 }
 
-/// The sites are the network's too.
+/// Also sets the network's sites.
 fn parse_multi_leader(words: &mut Words, setup: &mut Setup) -> MultiLeader {
     let mut config = MultiLeader::new(words.number("sites", 2));
     config.followers = words.number("followers", 0);
@@ -147,7 +147,7 @@ fn parse_multi_leader(words: &mut Words, setup: &mut Setup) -> MultiLeader {
     config
 }
 
-/// Followers wait for `timeout=` and up to `spread=` longer; `without=newest-log` takes that rule away.
+/// The election timeout ranges from `timeout=` to `spread=` longer. `without=newest-log` disables that safety rule.
 fn parse_raft(words: &mut Words, timeout: Tick) -> Raft {
     let rules = words.take("without").map_or(Rules::ALL, |name| {
         let name = name.replace('-', "");
@@ -163,7 +163,7 @@ fn parse_raft(words: &mut Words, timeout: Tick) -> Raft {
     }
 }
 
-/// `acks=all` means that of every follower; `failover=on` has `ping=`, `timeout=` and the switches of an election.
+/// `acks=all` waits for every follower. `failover=on` uses `ping=`, `timeout=` and the election switches.
 fn parse_single_leader(words: &mut Words, timeout: Tick) -> SingleLeader {
     let n = words.number("n", 3);
     let acks = words.take("acks").unwrap_or("0");
@@ -220,19 +220,20 @@ impl<'a> Words<'a> {
         Some(self.0.remove(at).1)
     }
 
-    /// A number, perhaps with `%` behind it.
+    /// Takes a number, with an optional `%` suffix.
     fn number<T: FromStr<Err: Debug>>(&mut self, name: &str, otherwise: T) -> T {
         self.take(name).map_or(otherwise, |text| text.trim_end_matches('%').parse().expect(name))
     }
 
-    /// Milliseconds, or a duration with its unit.
+    /// Takes milliseconds, or a duration with a unit.
     fn time(&mut self, name: &str, otherwise_ms: u64) -> Tick {
         let text = self.take(name).map_or(otherwise_ms.to_string(), str::to_owned);
         let is_bare = text.ends_with(|c: char| c.is_ascii_digit());
         parse_duration(&if is_bare { format!("{text}ms") } else { text }).expect(name)
     }
 
-    /// One of several, by its name in the code (`write-back` for `WriteBack`), `on` or `off`; the first if left out.
+    /// Takes one of `all` by its kebab-case name (`write-back` for `WriteBack`), or `on` or `off`. Defaults to the
+    /// first.
     fn choice<T: Debug + Copy>(&mut self, name: &str, all: &[T]) -> T {
         let Some(text) = self.take(name) else { return all[0] };
         let wanted = match text {
@@ -302,7 +303,7 @@ impl Ask for Rest {
     }
 }
 
-/// What each replica holds, a line each.
+/// Formats each replica's stored values, one replica per line.
 pub fn holdings<P: Protocol>(protocol: &P, run: &Run<P>) -> String {
     let mut text = String::new();
     for (id, (replica, is_up)) in run.replicas.iter().enumerate() {

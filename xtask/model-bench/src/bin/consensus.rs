@@ -1,4 +1,4 @@
-//! Simulates the great load with the consensus protocol; counts deliveries.
+//! Benchmarks the simulator on the standard workload with CASPaxos; counts deliveries.
 
 fn main() {
     model_bench::measure(|| faultline_model::bench_workload::consensus(1).n_deliveries);

@@ -1,4 +1,4 @@
-//! The run that the quorum lab shows at first, many times.
+//! Benchmarks the quorum lab's default run; counts runs.
 
 use std::hint::black_box;
 
@@ -9,7 +9,7 @@ use faultline_model::scenario::parse_steps;
 use faultline_model::tick::Tick;
 use faultline_model::world::{Setup, run};
 
-/// The steps of the lab.
+/// The lab's default scenario.
 const STEPS: &str = "0 write c0 r0 x=1;30 write c0 r0 x=2;33 read c1 r1 x;60 read c2 r2 x";
 const N_RUNS: usize = 200;
 

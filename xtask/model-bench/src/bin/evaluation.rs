@@ -1,4 +1,4 @@
-//! Evaluates a diagram of 64 components a hundred times.
+//! Benchmarks the exact availability of a 64-component diagram; counts evaluations.
 
 use std::hint::black_box;
 
@@ -19,7 +19,7 @@ fn main() {
     });
 }
 
-/// Eight zones in series, each of which needs two of five branches.
+/// Returns a diagram of eight zones in series, each of which needs two of five branches.
 fn sixty_four() -> String {
     let zone = |z: usize| {
         let name = |i: usize| format!("z{z}c{i} 99.9%");

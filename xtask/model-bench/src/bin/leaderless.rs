@@ -1,4 +1,4 @@
-//! Simulates the great load with the leaderless protocol; counts deliveries.
+//! Benchmarks the simulator on the standard workload with leaderless replication; counts deliveries.
 
 fn main() {
     model_bench::measure(|| faultline_model::bench_workload::leaderless(1).n_deliveries);

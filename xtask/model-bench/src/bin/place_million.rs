@@ -1,4 +1,4 @@
-//! Puts a million keys on shards under all five strategies of the placement lab; counts keys.
+//! Benchmarks assigning a million keys to shards under all five strategies; counts keys.
 
 use std::cell::OnceCell;
 use std::hint::black_box;

@@ -1,4 +1,4 @@
-//! Plans a node's joining, with a million keys on a ring; counts keys.
+//! Benchmarks planning one node's join on a ring with a million keys; counts keys.
 
 use std::hint::black_box;
 

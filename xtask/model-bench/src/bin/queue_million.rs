@@ -1,5 +1,5 @@
-//! A million requests for one server that is busy 80 % of the time; counts requests. Natively also the mean wait in
-//! milliseconds, with its interval.
+//! Benchmarks a million requests to one server at 80 % utilisation; counts requests. Natively it also prints the mean
+//! wait in milliseconds, with its confidence interval.
 
 use std::hint::black_box;
 

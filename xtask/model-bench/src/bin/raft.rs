@@ -1,4 +1,4 @@
-//! Simulates the great load with Raft; counts deliveries.
+//! Benchmarks the simulator on the standard workload with Raft; counts deliveries.
 
 fn main() {
     model_bench::measure(|| faultline_model::bench_workload::raft(1).n_deliveries);

@@ -1,4 +1,4 @@
-//! Evaluates drawn trials of 3 replicas; counts trials.
+//! Benchmarks evaluating sampled PBS trials for 3 replicas; counts trials.
 
 fn main() {
     model_bench::measure(|| model_bench::replay(3));

@@ -1,4 +1,4 @@
-//! Looks up all keys on a ring; counts lookups, from a key's bytes to its node.
+//! Benchmarks consistent-hashing lookups, from a key's bytes to its node; counts lookups.
 
 use std::cell::OnceCell;
 use std::hint::black_box;

@@ -1,4 +1,4 @@
-//! Makes the ring anew; counts rings, and natively the bytes of a virtual node.
+//! Benchmarks building a consistent-hashing ring; counts rings. Natively it also prints the bytes per virtual node.
 
 use std::hint::black_box;
 

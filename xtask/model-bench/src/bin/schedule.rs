@@ -1,4 +1,5 @@
-//! Plans a day of 2,000 cards with 20 reviews each: every memory replayed from its reviews, then what is due.
+//! Benchmarks the flashcard scheduler on 2,000 cards with 20 reviews each: replays each card's FSRS state, then finds
+//! the due cards.
 
 use std::fmt::Write;
 use std::hint::black_box;
@@ -15,7 +16,7 @@ const START: u64 = 1_764_000_000_000;
 static PROGRESS: OnceLock<Progress> = OnceLock::new();
 
 fn main() {
-    // A page makes them of the browser's storage once, and plans after each answer.
+    // The app parses the progress from localStorage once, but reschedules after every answer.
     let progress = PROGRESS.get_or_init(progress);
     let ids: Vec<String> = (0..N_CARDS).map(id).collect();
     let now = Moment { at: START + (N_REVIEWS * 9 + 3) * DAY_MS, zone_min: 60 };

@@ -1,5 +1,5 @@
-//! The run that the lab on retry storms opens with, a little longer, so that 70,000 requests are sent; counts them.
-//! Natively also how long it is in seconds, and how many requests wait on average, with the interval.
+//! Benchmarks the retry storm lab's default run, extended to 70,000 requests; counts requests. Natively it also prints
+//! the simulated seconds and the mean queue length, with its confidence interval.
 
 use std::hint::black_box;
 

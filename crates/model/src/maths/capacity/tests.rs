@@ -1,4 +1,4 @@
-//! The answers are held against the model's runs, and against formulae that are worked out in another way.
+//! Tests of the capacity estimates against the simulators and independently derived formulae.
 
 use libm::{exp, log};
 use proptest::prelude::*;
@@ -65,7 +65,7 @@ fn without_a_limit_to_retries_the_example_stays_down_and_the_cure_brings_it_back
     assert!(after(true).is_some_and(|time| time <= Tick(3_000_000)), "{:?}", after(true));
 }
 
-/// Random services, always the same.
+/// Yields a fixed sequence of pseudo-random services.
 fn services() -> impl Iterator<Item = Service> {
     const N_SERVICES: usize = 100;
     let mut luck = stream(7, "test", "services");
@@ -83,7 +83,7 @@ fn services() -> impl Iterator<Item = Service> {
     .take(N_SERVICES)
 }
 
-/// The chance to wait by its textbook formula, with factorials as sums of logarithms; the model uses a recursion.
+/// Erlang's C by the textbook formula, with factorials as sums of logarithms. The model uses a recurrence instead.
 fn waits(servers: u32, load: f64) -> f64 {
     let term = |n: u32| exp(f64::from(n) * log(load) - (1..=n).map(|i| log(f64::from(i))).sum::<f64>());
     let all = term(servers) * f64::from(servers) / (f64::from(servers) - load);
@@ -106,7 +106,7 @@ fn a_hundred_services_answer_as_fast_as_their_queues() {
         let needed = f64::from(service.load) * service.work.0 as f64 / 1e6;
         assert!((responses.waits() - waits(service.servers, needed)).abs() < 1e-9, "{service:?}");
         let mean = mean_response(&simulated).expect("ten batches");
-        // Close to its limit, a queue wanders for longer than a run lasts.
+        // Near saturation, a queue takes longer than the run to reach its steady state.
         let is_calm = needed < 0.9 * f64::from(service.servers);
         assert!(!is_calm || (mean.value - responses.mean_us()).abs() < 2.5 * mean.half, "{service:?}: {mean:?}");
         let slower = simulated.times.slower_ppm(service.p99().expect("it holds"));
@@ -128,7 +128,7 @@ fn a_hundred_services_come_back_after_an_outage_as_the_formula_says() {
         let room = f64::from(run.capacity_per_s) / storm::load_in_storm(&run);
         let outage = run.trouble_for.0 as f64 / storm::tipping_outage(&run).0 as f64;
         let is_full = f64::from(run.asked_per_s) > 0.9 * f64::from(run.capacity_per_s);
-        // Near the edges chance decides.
+        // Near the thresholds the outcome is random.
         if (0.9..1.2).contains(&room) || (0.7..1.4).contains(&outage) || is_full {
             continue;
         }
@@ -156,7 +156,7 @@ fn a_hundred_alarms_ring_at_the_number_of_failures_that_is_said() {
         let settings = alerting::Settings {
             per_hour: service.load * 3_600,
             allowed_ppm: ERRORS_PPM as u32,
-            // A little more than 14.4 times as much as may fail, so it takes nearly the hour.
+            // Slightly above a burn rate of 14.4, so the alert takes nearly the whole hour.
             curve: vec![alerting::Part { from: Tick::ZERO, failing_ppm: 16_000 }],
             has_rule: [true, false, false],
             has_short: false,
@@ -179,7 +179,7 @@ fn a_hundred_databases_get_what_is_said_with_a_full_and_with_an_empty_cache() {
         let room = room_for(service.hits_percent, N_KEYS, workload.zipf);
         let counted = counted_share(&job::run(count(workload, 40_000, vec![(Rule::Lru, room)]))[0]);
         let missed = (1.0 - counted.value) * f64::from(service.load);
-        // One place alone already has some hits.
+        // Even a capacity of one has some hits.
         let least = if room == 1 { 0.0 } else { service.misses() as f64 };
         let near = 1.0 + 0.03 * f64::from(service.load);
         assert!(missed - service.misses() as f64 <= near && least - missed <= near, "{service:?}: {missed} a second");
@@ -189,7 +189,7 @@ fn a_hundred_databases_get_what_is_said_with_a_full_and_with_an_empty_cache() {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(100))]
 
-    /// Whatever the numbers are, the advice keeps up, and one server fewer than the least does not.
+    /// For any inputs, the recommended size is stable, and one server fewer than the minimum is not.
     #[test]
     fn the_advice_holds(load in 1_u32..2_000, servers in 1_u32..100, ms in 1_u64..2_000) {
         let service = Service { load, servers, work: Tick(ms * 1_000), ..EXAMPLE };
@@ -199,7 +199,7 @@ proptest! {
         prop_assert!(holding.holds() && holding.busy_percent() <= 100);
         if holding.servers <= u32::from(u16::MAX) {
             let p99 = holding.p99().expect("it holds");
-            // Work alone takes so long for one in a hundred.
+            // The service time alone has a 99th percentile of 4.6 means.
             prop_assert!(p99.0 as f64 >= 4.6 * service.work.0 as f64, "{p99:?}");
         }
     }

@@ -1,9 +1,9 @@
-//! The published and separately computed figures, in closed form and in the simulation.
+//! Tests of the queueing formulae and the simulation against published and independently computed figures.
 
 use super::*;
 use crate::queueing::run;
 
-/// One server, 80 % busy, random work of 100 ms.
+/// One server at 80 % utilisation, with exponential service times of 100 ms.
 const ONE: Setup = Setup { n_requests: 400_000, ..Setup::DEFAULT };
 
 fn in_services(us: f64) -> f64 {
@@ -47,7 +47,7 @@ fn the_same_power_is_worth_most_in_one_server_and_least_in_ten_queues() {
 
 #[test]
 fn uneven_work_waits_longer_by_pollaczek_and_khinchine() {
-    // Half of each published interval, and as much again for a run of another length.
+    // Twice the half-width of each published interval, since this run has a different length.
     for (work, mean, tolerance) in [(Work::Even, 3.0, 0.06), (Work::Random, 5.0, 0.15), (Work::Uneven, 11.0, 0.6)] {
         let setup = Setup { work, n_requests: 1_000_000, ..ONE };
         close(in_services(closed(&setup).expect("one server").mean_us()), mean, 1e-6);
@@ -97,7 +97,7 @@ fn what_has_no_formula_says_why() {
     assert_eq!(why(Setup { n_servers: 2, work: Work::Even, ..ONE }), Some(Unknown::SeveralServers));
     assert_eq!(why(Setup { n_servers: 2, slowness: 2, ..ONE }), Some(Unknown::UnlikeServers));
     assert_eq!(why(Setup { n_queues: 2, rule: Rule::Turns, work: Work::Even, ..ONE }), Some(Unknown::ByTurns));
-    // One of ten needs three times as long: a tenth of the load is more than it can do once all are 36 % busy.
+    // One server in ten is three times slower, so a tenth of the load overloads it from 36 % overall utilisation.
     let slow = Setup { n_queues: 10, rule: Rule::Turns, slowness: 3, ..ONE };
     assert_eq!(why(Setup { busy_percent: 50, ..slow }), Some(Unknown::Grows));
     assert_eq!(why(Setup { busy_percent: 35, ..slow }), None);
@@ -108,7 +108,7 @@ fn half_of_the_pages_exceed_what_few_calls_do() {
     assert_eq!([1, 2, 100].map(median_of_slowest_ppm), [500_000, 707_107, 993_092]);
 }
 
-/// Many servers, each with its queue, 90 % busy.
+/// Many servers with separate queues, at 90 % utilisation.
 const MANY: Setup = Setup { n_queues: 100, busy_percent: 90, n_requests: 1_000_000, ..Setup::DEFAULT };
 
 #[test]
@@ -116,7 +116,7 @@ fn a_second_look_saves_most_of_the_waiting() {
     for (choices, expect) in [(1, 10.0), (2, 2.61), (3, 2.03)] {
         close(choices_response(0.9, choices), expect, 0.003);
     }
-    // Twice the published half of each interval.
+    // The tolerance is twice the half-width of each published interval.
     let table =
         [(Rule::Random, 9.9, 0.4), (Rule::Turns, 5.2, 0.2), (Rule::TwoChoices, 2.65, 0.03), (Rule::Fewest, 1.07, 0.02)];
     for (rule, expect, tolerance) in table {

@@ -1,4 +1,4 @@
-//! The nodes and shards, and what becomes of them in a second.
+//! The overload simulation's state and its per-second steps: serving, failure detection, rebalancing and transfers.
 
 use rand_xoshiro::rand_core::Rng;
 
@@ -8,9 +8,9 @@ use super::{
 };
 use crate::prng;
 
-/// How much a shard may be asked for more or less than the mean, in per cent.
+/// Maximum deviation of a shard's request rate from the mean, in percent.
 const UNLIKE_PERCENT: u64 = 20;
-/// What a node refuses that sheds load: what would wait longer than this, in milliseconds.
+/// Queueing delay above which a load-shedding node rejects requests, in milliseconds.
 const SHED_MS: u32 = 1_000;
 
 pub struct Cluster<'a> {
@@ -20,36 +20,36 @@ pub struct Cluster<'a> {
     shards: Vec<Shard>,
     transfers: Vec<Transfer>,
     human: Human,
-    /// Whether a node was suspected or trusted since all was settled.
+    /// Whether any node's suspicion has changed since the cluster last settled.
     is_stirred: bool,
     outcome: OverloadOutcome,
 }
 
 struct Node {
-    /// Requests that wait.
+    /// Number of queued requests.
     queue: u32,
     is_down: bool,
     is_suspected: bool,
-    /// Whether the human has decided about it since then.
+    /// Whether the operator has dealt with the current suspicion.
     is_seen: bool,
     /// Requests that would wait longer fail.
     wait_max_ms: u32,
 }
 
 struct Shard {
-    /// Requests a second, without the trouble's.
+    /// Requests per second, before the incident.
     rate: u32,
-    /// Whether the trouble is about it.
+    /// Whether the incident affects this shard.
     is_troubled: bool,
     owner: usize,
     copy: Option<usize>,
 }
 
-/// A shard's data on its way from its owner.
+/// A transfer of a shard's data from its owner to another node.
 struct Transfer {
     shard: usize,
     to: usize,
-    /// Whether the receiver will be the owner, and not the holder of the copy.
+    /// Whether the receiver becomes the owner; otherwise it gets the copy.
     is_handing_over: bool,
     left_s: u32,
 }
@@ -67,7 +67,7 @@ impl<'a> Cluster<'a> {
         let mean = CAPACITY * u32::from(settings.load_percent) / 100 / SHARDS_EACH as u32;
         let mut stream = prng::stream(settings.seed, "overload", "shards");
         let shard = |at: usize| {
-            // Round robin, and the copies of one node's shards at all others in turn.
+            // Assign owners round robin, and spread each node's copies over all the others.
             let (owner, round) = (at % n, at / n);
             let percent = 100 - UNLIKE_PERCENT + stream.next_u64() % (2 * UNLIKE_PERCENT + 1);
             Shard {
@@ -121,7 +121,7 @@ impl<'a> Cluster<'a> {
         self.outcome.events.push(Event { at_s: self.second, what: kind });
     }
 
-    /// The trouble begins and ends.
+    /// Starts or ends the incident when it is due.
     fn trouble(&mut self) {
         let trouble = self.settings.trouble;
         if self.second == TROUBLE_S {
@@ -137,7 +137,7 @@ impl<'a> Cluster<'a> {
         TROUBLE_S + 60 * u32::from(self.settings.extra_min)
     }
 
-    /// How many requests a shard gets in this second.
+    /// Returns a shard's request rate in this second.
     fn rate(&self, shard: &Shard) -> u32 {
         let is_on = self.settings.trouble != Trouble::Crash
             && shard.is_troubled
@@ -146,7 +146,7 @@ impl<'a> Cluster<'a> {
         shard.rate * percent / 100
     }
 
-    /// Requests come, are answered, wait, or fail.
+    /// Serves this second's requests and records a snapshot of each node.
     fn serve(&mut self) {
         let asked = self.asked();
         let mut n_owned = vec![0; self.nodes.len()];
@@ -170,7 +170,7 @@ impl<'a> Cluster<'a> {
         self.outcome.moments.push(moments);
     }
 
-    /// How many requests each node gets in this second.
+    /// Returns each node's request rate in this second.
     fn asked(&self) -> Vec<u32> {
         let mut asked = vec![0; self.nodes.len()];
         for shard in &self.shards {
@@ -183,7 +183,7 @@ impl<'a> Cluster<'a> {
         self.transfers.iter().any(|transfer| transfer.to == node || self.shards[transfer.shard].owner == node)
     }
 
-    /// Requests a second that a node can answer now.
+    /// Returns a node's current capacity, in requests per second.
     fn capacity(&self, node: usize) -> u32 {
         match self.is_busy(node) {
             true => CAPACITY * (100 - u32::from(self.settings.throttle_percent)) / 100,
@@ -191,7 +191,7 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// The question of some time ago has been answered by now, or not.
+    /// Runs the failure detector: checks whether the probe sent one timeout ago has been answered.
     fn detect(&mut self) {
         let timeout = u32::from(self.settings.timeout_s);
         let Some(asked_s) = self.second.checked_sub(timeout) else { return };
@@ -208,7 +208,7 @@ impl<'a> Cluster<'a> {
         self.outcome.n_suspected_max = self.outcome.n_suspected_max.max(n_suspected);
     }
 
-    /// A node is suspected or trusted since now.
+    /// Handles a node that has just become suspected or trusted.
     fn turned(&mut self, at: usize) {
         let node = at as u8;
         let Node { is_down, is_suspected, .. } = self.nodes[at];
@@ -228,9 +228,10 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// The copies of a node's shards answer in its place. What it holds counts no more, but for what nobody else has.
+    /// Fails a node's shards over to their copies and discards the copies that it holds. Shards without a copy stay on
+    /// it.
     fn take_over(&mut self, node: usize) {
-        // What was on its way to the node is not, nor what now has another owner. The only holder goes on sending.
+        // Abort transfers to the node, and transfers of shards that change owner. A live sole holder keeps sending.
         let (shards, is_down) = (&self.shards, self.nodes[node].is_down);
         self.transfers.retain(|transfer| {
             let shard = &shards[transfer.shard];
@@ -257,7 +258,7 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// The cluster decides: copies first, then as many shards for each.
+    /// Automatic rebalancing: restores missing copies, then evens out the shard counts.
     fn rebalance(&mut self) {
         if !self.is_stirred {
             return;
@@ -270,7 +271,7 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// Whether a node can take part in a transfer, as far as is known to who decides.
+    /// Returns whether a node can take part in a transfer, as far as the decider knows.
     fn is_free(&self, node: usize) -> bool {
         let is_out = match self.settings.decider {
             Decider::Cluster => self.nodes[node].is_suspected,
@@ -279,7 +280,7 @@ impl<'a> Cluster<'a> {
         !is_out && !self.is_busy(node)
     }
 
-    /// Starts what transfers of missing copies can start; whether none is missing.
+    /// Starts as many transfers of missing copies as possible. Returns whether no copy is missing.
     fn copy_what_is_missing(&mut self) -> bool {
         let mut is_whole = true;
         for at in 0..self.shards.len() {
@@ -298,7 +299,7 @@ impl<'a> Cluster<'a> {
         is_whole
     }
 
-    /// Shards of which a node is the owner or has the copy.
+    /// Returns the number of shards that a node owns or has a copy of.
     fn n_held(&self, node: usize) -> usize {
         self.shards.iter().filter(|shard| shard.owner == node || shard.copy == Some(node)).count()
     }
@@ -307,7 +308,8 @@ impl<'a> Cluster<'a> {
         self.shards.iter().filter(|shard| shard.owner == node).count()
     }
 
-    /// Has a shard handed over from the node that owns most to the one that owns least; whether they are even.
+    /// Hands one shard from the node with the most to the node with the fewest. Returns whether they were already
+    /// balanced.
     fn even_out(&mut self) -> bool {
         let trusted = || (0..self.nodes.len()).filter(|node| !self.nodes[*node].is_suspected);
         let most = trusted().max_by_key(|node| (self.n_owned(*node), usize::MAX - node));
@@ -320,7 +322,7 @@ impl<'a> Cluster<'a> {
         false
     }
 
-    /// One shard changes its owner: at once if the next one has the copy, else after a transfer.
+    /// Changes one shard's owner: instantly if the new owner has its copy, otherwise by a transfer.
     fn hand_over(&mut self, from: usize, to: usize) {
         let own = || (0..self.shards.len()).filter(|at| self.shards[*at].owner == from);
         let (known, first) = (own().find(|at| self.shards[*at].copy == Some(to)), own().next());
@@ -337,7 +339,7 @@ impl<'a> Cluster<'a> {
         self.transfers.push(Transfer { shard, to, is_handing_over, left_s });
     }
 
-    /// Transfers go on for a second; what has arrived counts from the next one on.
+    /// Advances transfers by one second. Completed ones take effect from the next second.
     fn transfer(&mut self) {
         let shards = &mut self.shards;
         let n_before = self.transfers.len();
@@ -355,7 +357,7 @@ impl<'a> Cluster<'a> {
         self.outcome.n_transfers += (n_before - self.transfers.len()) as u32;
     }
 
-    /// The human decides, once awake.
+    /// Manual rebalancing: runs the operator's decisions once the operator has responded.
     fn attend(&mut self) {
         if self.human.looks_s == Some(self.second) {
             self.human.is_awake = true;
@@ -377,7 +379,7 @@ impl<'a> Cluster<'a> {
         self.help();
     }
 
-    /// What the human does about a node that does not answer in time.
+    /// Applies the operator's decision about a suspected node.
     fn decide(&mut self, at: usize) {
         let node = at as u8;
         if self.nodes[at].is_down {
@@ -397,7 +399,7 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// Moves a shard to the node that was added, from the one that is asked most, while that evens them out.
+    /// Moves a shard from the busiest node to the added one, if that improves the balance.
     fn help(&mut self) {
         let Some(added) = self.human.added else { return };
         let asked = self.asked();
@@ -414,7 +416,7 @@ impl Node {
         Node { queue: 0, is_down: false, is_suspected: false, is_seen: false, wait_max_ms: PATIENCE_S * 1_000 }
     }
 
-    /// A second of requests: how many are answered. What fails is added to `failed`.
+    /// Serves one second of requests. Returns the number answered, and adds the failures to `failed`.
     fn serve(&mut self, asked: u32, capacity: u32, failed: &mut u32) -> u32 {
         self.queue += asked;
         if self.is_down {

@@ -1,53 +1,53 @@
-//! What happened in a run, as sentences.
+//! Event log of an overload run, with the sentences shown to the user.
 
 use std::fmt;
 
 use super::{Decider, Order, Trouble};
 use crate::placement::ring::letters;
 
-/// Something that happened.
+/// A timestamped event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {
     pub at_s: u32,
     pub what: EventKind,
 }
 
-/// What kind of event it is, and which node it concerns.
+/// The kind of an event, with the node that it concerns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EventKind {
     Trouble(Trouble),
-    /// More requests came for a while; that is over.
+    /// The extra load has ended.
     TroubleOver,
-    /// A node did not answer in time.
+    /// The failure detector suspects a node.
     Suspected {
         node: u8,
         is_down: bool,
         decider: Decider,
     },
-    /// It answers in time again.
+    /// A suspected node responds in time again.
     Trusted {
         node: u8,
     },
-    /// Copies of a node's shards answer in its place; for some there was none.
+    /// Failover: `n_shards` moved to their copies, and `n_stranded` had no copy.
     TookOver {
         node: u8,
         n_shards: u8,
         n_stranded: u8,
     },
-    /// No copy is missing any more, and the owners are even.
+    /// All copies are restored and shard counts are balanced.
     Settled,
-    /// The human looks.
+    /// The operator responds to the alert.
     Looks,
-    /// The human finds a node to be slow.
+    /// The operator finds that a node is slow, and takes an action.
     Orders {
         node: u8,
         order: Order,
     },
-    /// The human finds a node to be down.
+    /// The operator finds that a node is down.
     FindsDown {
         node: u8,
     },
-    /// The human finds that all nodes answer in time.
+    /// The operator finds that all nodes respond in time.
     FindsNothing,
 }
 

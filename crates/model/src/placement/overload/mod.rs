@@ -1,33 +1,30 @@
-//! Who decides to move data when a node is overloaded: the cluster by itself, or a human who is woken.
+//! Automatic versus manual rebalancing of an overloaded cluster, and the cascading failure that automation can cause.
 //!
-//! A rebalancing costs capacity, and the best reason to order one is that capacity is short. If a node that answers too
-//! late is taken for dead, the others get its requests and the work of copying its data, answer later themselves, and
-//! are taken for dead in turn: a cascade that nobody caused but the rule (see Kleppmann, *Designing Data-Intensive
-//! Applications*, ch. 6, "Operations: automatic or manual rebalancing"). A node that is really dead is another matter:
-//! there the rule is quick, and the human sleeps. Nothing here is scripted; both follow from these rules, in steps of a
-//! second:
+//! Rebalancing costs capacity, yet it is usually triggered by a lack of capacity. If a slow node is declared dead, the
+//! others take on its requests and the work of re-replicating its data, slow down, and are declared dead in turn
+//! (Kleppmann, *Designing Data-Intensive Applications*, ch. 6, "Operations: automatic or manual rebalancing"). If a
+//! node has really crashed, however, automation reacts quickly while the operator is still asleep. Neither outcome is
+//! scripted; both follow from these rules, applied once per second:
 //!
-//! 1. Every shard is asked for a number of times each second, and its *owner* answers. One other node holds a *copy*,
-//!    which answers nothing. A node has [`SHARDS_EACH`] shards at first; no two shards are asked for alike.
-//! 2. A node answers up to [`CAPACITY`] requests a second, in the order in which they come. What would wait longer
-//!    than [`PATIENCE_S`] fails, as does what is sent to a node that crashed.
-//! 3. A detector asks every node each second. Its question waits like any other, so it comes back after the node's
-//!    response time: a node whose answer has not come after `timeout_s` is *taken for dead*, whatever it is, and for
-//!    alive again as soon as answers come in time. The detector cannot tell slow from dead.
-//! 4. Owner and copy of a shard change places at once. Anything else is a *transfer* of the shard's data; a node takes
-//!    part in one at a time, and gives `throttle_percent` of its capacity to it for as long as it takes, sending or
-//!    receiving: [`BANDWIDTH_MB`] a second at a hundred per cent. It starts between nodes that are trusted, and ends
-//!    early if its receiver is taken for dead, or its sender unless nobody else has the shard.
-//! 5. Where *the cluster decides*, the shards of a node that is taken for dead are answered by their copies from then
-//!    on; a shard without a copy gets a new one at the node that holds least; and once no copy is missing, the node
-//!    that owns most hands a shard to the one that owns least, until they differ by one. It counts shards, not
-//!    requests.
-//! 6. Where *a human decides*, nothing moves until `after_min` minutes after the first alarm. Then somebody looks, who
-//!    can tell slow from dead: for a dead node the human orders what the cluster would have done, for a slow one what
-//!    `order` says. From then on the human is awake and acts at once.
+//! 1. Each shard has a request rate and is served by its *owner*. One other node holds a passive *copy*. Each node starts
+//!    with [`SHARDS_EACH`] shards, whose rates vary at random.
+//! 2. A node serves up to [`CAPACITY`] requests a second in FIFO order. Requests fail if they would wait longer than
+//!    [`CLIENT_TIMEOUT_S`] or are sent to a crashed node.
+//! 3. A failure detector probes every node each second. Probes queue like requests, so a node whose response takes longer
+//!    than `timeout_s` is *suspected* until its responses are on time again. The detector cannot tell slow from dead.
+//! 4. A shard's owner and copy can swap roles instantly. Any other move is a *transfer* of the shard's data. A node takes
+//!    part in one transfer at a time, which costs `throttle_percent` of its capacity; 100 % is [`BANDWIDTH_MB`] a second.
+//!    Transfers start only between trusted nodes. One is aborted if its receiver is suspected, or if its sender is and
+//!    another node has the shard.
+//! 5. With *automatic* rebalancing, a suspected node's shards fail over to their copies. A shard without a copy gets a
+//!    new one on the node that holds the fewest. Once no copy is missing, the node that owns the most shards hands one to
+//!    the node that owns the fewest, until they differ by at most one. This balances shard counts, not requests.
+//! 6. With *manual* rebalancing, nothing moves until `after_min` minutes after the first alert. The operator can tell
+//!    slow from dead, and handles a dead node as the automation would and a slow one according to `order`. From then on
+//!    the operator reacts immediately.
 //!
-//! Left out: clients that try again (they make it worse), writes to the copies, shards of different size, a detector
-//! that is itself overloaded, and repair of a crashed node.
+//! Not modelled: client retries (which make it worse), writes to the copies, shards of different sizes, overload of the
+//! detector itself, and repair of a crashed node.
 
 mod cluster;
 mod event;
@@ -41,80 +38,83 @@ pub use event::{Event, EventKind};
 #[deprecated(note = "now `EventKind`")]
 pub type What = EventKind;
 
-/// Requests a second that a node answers.
+/// Capacity of a node, in requests per second.
 pub const CAPACITY: u32 = 1_000;
-/// How long a request waits before its client gives up, in seconds.
+/// Client timeout, in seconds.
 pub const PATIENCE_S: u32 = 10;
-/// Shards that a node owns at first.
+/// Initial number of shards per node.
 pub const SHARDS_EACH: usize = 10;
-/// Data that a node can send or receive if it does nothing else, in megabytes a second.
+/// Transfer bandwidth of an otherwise idle node, in megabytes per second.
 pub const BANDWIDTH_MB: u32 = 100;
-/// What is answered later than this is late, in milliseconds.
+/// Response time above which a request counts as late, in milliseconds.
 pub const LATE_MS: u32 = 1_000;
-/// How long a run is, in seconds.
+/// Length of a run, in seconds.
 pub const DURATION_S: u32 = 40 * 60;
-/// When the trouble begins, in seconds.
+/// Start of the incident, in seconds.
 pub const TROUBLE_S: u32 = 2 * 60;
-/// How many nodes there may be at first.
+/// Minimum initial number of nodes.
 pub const NODES_MIN: u8 = 2;
+/// Maximum initial number of nodes.
 pub const NODES_MAX: u8 = 12;
 
-/// What goes wrong, two minutes after the start.
+/// The incident that occurs two minutes into the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Trouble {
-    /// The shards that n0 owns are asked for more.
+    /// A hot spot: the shards that n0 owns get more requests.
     Hot,
-    /// All shards are asked for more.
+    /// All shards get more requests.
     Surge,
     /// n0 crashes, and stays down.
     Crash,
 }
 
-/// Who decides what moves.
+/// Rebalancing mode: automatic (the cluster) or manual (a human operator).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Decider {
     Cluster,
     Human,
 }
 
-/// What the human does about a node that is slow and not dead.
+/// The operator's response to a node that is slow but alive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Order {
-    /// Leaves it alone.
+    /// Does nothing.
     Wait,
-    /// Has it refuse at once what it cannot answer within a second.
+    /// Enables load shedding: the node immediately rejects requests that would wait more than a second.
     Shed,
-    /// Adds a node, and moves shards to it from the one that is asked most.
+    /// Adds a node, and moves shards to it from the busiest one.
     AddNode,
 }
 
-/// All that a run depends on.
+/// All inputs of an overload run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Overload {
     /// [`NODES_MIN`] to [`NODES_MAX`].
     pub n_nodes: u8,
-    /// Requests before the trouble, in per cent of what all nodes can answer; 1 to 100.
+    /// Load before the incident, in percent of the cluster's capacity; 1 to 100.
     pub load_percent: u8,
+    /// The incident to simulate.
     pub trouble: Trouble,
-    /// How many more requests the troubled shards get, in per cent; up to 300.
+    /// Extra load on the affected shards, in percent; up to 300.
     pub extra_percent: u16,
-    /// For how long; 1 to 30.
+    /// Duration of the extra load, in minutes; 1 to 30.
     pub extra_min: u8,
-    /// How long the detector waits for an answer; 1 to 60.
+    /// Failure detector timeout, in seconds; 1 to 60.
     pub timeout_s: u8,
     /// Share of a node's capacity that a transfer takes; 1 to 90.
     pub throttle_percent: u8,
-    /// Size of a shard; 1 to 60,000.
+    /// Size of a shard, in megabytes; 1 to 60,000.
     pub shard_mb: u16,
     pub decider: Decider,
-    /// How long after the first alarm the human looks; up to 40.
+    /// Minutes from the first alert until the operator responds; up to 40.
     pub after_min: u8,
+    /// The operator's action for a slow node.
     pub order: Order,
     pub seed: u64,
 }
 
 impl Overload {
-    /// Six nodes at 60 %, and the keys of one become popular for ten minutes: there is room for that, if nobody moves.
+    /// Six nodes at 60 % load, with a hot spot on one for ten minutes. The cluster survives that if nothing is moved.
     pub const DEFAULT: Overload = Overload {
         n_nodes: 6,
         load_percent: 60,
@@ -131,66 +131,66 @@ impl Overload {
     };
 }
 
-/// What a node was at the end of a second.
+/// State of a node at the end of a second.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Moment {
-    /// Requests sent to it in this second.
+    /// Requests received in this second.
     pub asked: u32,
-    /// How long a request waits that comes now, in milliseconds; None for a node that is down.
+    /// Queueing delay of a request that arrives now, in milliseconds; `None` if the node is down.
     pub wait_ms: Option<u32>,
-    /// Whether the detector takes it for dead.
+    /// Whether the failure detector suspects the node.
     pub is_suspected: bool,
-    /// Whether it sends or receives a shard.
+    /// Whether the node is sending or receiving a shard.
     pub is_busy: bool,
-    /// Shards that it owns.
+    /// Number of shards that the node owns.
     pub n_shards: u8,
 }
 
-/// How it went.
+/// Result of an overload run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OverloadOutcome {
-    /// By second and node. An added node is there from the second on in which it was added.
+    /// Snapshots by second and node. An added node appears only once it has been added.
     pub moments: Vec<Vec<Moment>>,
     /// Requests that failed, by second.
     pub failed: Vec<u32>,
     pub events: Vec<Event>,
-    /// What became of all requests: answered, failed, or still waiting at the end.
+    /// Total number of requests: those answered, failed or still queued at the end.
     pub n_asked: u64,
     pub n_answered: u64,
     pub n_failed: u64,
     pub n_waiting: u64,
-    /// Of those answered, the ones that waited longer than [`LATE_MS`].
+    /// Answered requests that waited longer than [`LATE_MS`].
     pub n_late: u64,
-    /// How often a node was taken for dead that was not.
+    /// False positives: suspicions of a node that was alive.
     pub n_false_alarms: u32,
-    /// The most nodes at a time that were taken for dead.
+    /// Largest number of nodes suspected at the same time.
     pub n_suspected_max: u8,
-    /// Transfers that ended.
+    /// Number of completed transfers.
     pub n_transfers: u32,
 }
 
 impl OverloadOutcome {
-    /// Failed requests of a thousand.
+    /// Returns the failed requests per thousand.
     pub fn failed_permille(&self) -> u32 {
         (self.n_failed * 1_000).checked_div(self.n_asked).unwrap_or(0) as u32
     }
 
-    /// Late answers of a thousand requests.
+    /// Returns the late responses per thousand requests.
     pub fn late_permille(&self) -> u32 {
         (self.n_late * 1_000).checked_div(self.n_asked).unwrap_or(0) as u32
     }
 
-    /// The last second in which a request failed.
+    /// Returns the last second in which a request failed.
     pub fn last_failure_s(&self) -> Option<u32> {
         self.failed.iter().rposition(|failed| *failed > 0).map(|second| second as u32)
     }
 
-    /// The longest wait of any node, in milliseconds.
+    /// Returns the longest queueing delay of any node, in milliseconds.
     pub fn wait_max_ms(&self) -> u32 {
         self.moments.iter().flatten().filter_map(|moment| moment.wait_ms).max().unwrap_or(0)
     }
 
-    /// A fingerprint of all that happened.
+    /// Returns a short hash of the outcome.
     pub fn fingerprint(&self) -> String {
         let mut hash = Fnv1a::default();
         for moment in self.moments.iter().flatten() {
@@ -203,19 +203,19 @@ impl OverloadOutcome {
     }
 }
 
-/// Runs it.
+/// Runs the simulation.
 pub fn run(settings: &Overload) -> OverloadOutcome {
     cluster::Cluster::new(settings).run()
 }
 
 impl fmt::Display for OverloadOutcome {
-    /// The events, one a line.
+    /// Writes the events, one per line.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.events.iter().try_for_each(|event| writeln!(f, "{event}"))
     }
 }
 
-/// The earlier name of [`OverloadOutcome`].
+/// Deprecated alias of [`OverloadOutcome`].
 #[deprecated(note = "now `OverloadOutcome`")]
 pub type Outcome = OverloadOutcome;
 

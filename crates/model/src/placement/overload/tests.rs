@@ -1,4 +1,4 @@
-//! Runs, and what holds for all of them.
+//! Scenario and property tests of the overload simulation.
 
 use expect_test::{Expect, expect};
 use proptest::prelude::*;
@@ -108,7 +108,7 @@ fn a_node_is_added_or_load_is_shed_where_the_human_says_so() {
 
 #[test]
 fn an_alarm_comes_when_the_queue_has_grown_for_so_long() {
-    // A node that gets a and answers c a second makes requests wait (a − c)/c seconds more each second.
+    // With arrival rate a and capacity c, the queueing delay grows by (a − c)/c seconds per second.
     for (extra_percent, timeout_s) in [(100, 5), (80, 5), (150, 2), (120, 8)] {
         let outcome = run(&Overload { extra_percent, timeout_s, ..HUMAN });
         let more = outcome.moments[TROUBLE_S as usize][0].asked - CAPACITY;

@@ -1,56 +1,56 @@
-//! What happens to a cluster, in one notation.
+//! Cluster changes and their text notation.
 //!
 //! ```text
 //! add              a node joins; `add 3` three at once, `add weight 2` a node that is to hold twice as much,
 //!                  `add 3 weight 2` three of those
-//! remove n2        a node leaves in good order
+//! remove n2        a node leaves gracefully
 //! fail n0          a node is lost
 //! grow 1.5         there is one and a half times as much data; `grow 10`
 //! shrink 2         there is half as much data
 //! ```
 //!
-//! Changes stand on lines of their own, or between semicolons, and happen in that order.
+//! Changes are separated by newlines or semicolons, and are applied in order.
 
 use std::fmt;
 use std::str::FromStr;
 
 use crate::placement::ring::{NODES_MAX, WEIGHT_MAX};
 
-/// The most changes of a plan.
+/// Maximum number of changes in a plan.
 pub const CHANGES_MAX: usize = 12;
-/// The most by which data grows or shrinks at once, in tenths: a thousandfold.
+/// Maximum growth or shrink factor of one change, in tenths: a thousandfold.
 pub const FACTOR_TENTHS_MAX: u32 = 10_000;
 
-/// Something that happens to the cluster.
+/// A change to the cluster's nodes or data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Change {
-    /// So many nodes of a weight join. Their numbers are the next that nobody had.
+    /// `n` nodes of this weight join, with the next unused ids.
     Add { n: u16, weight: u16 },
-    /// A node leaves: it sends what it has.
+    /// A node leaves gracefully, handing over its data.
     Remove(u16),
-    /// A node is lost, with what it had: copies on other nodes are sent instead.
+    /// A node fails and its data is lost; replicas on other nodes are sent instead.
     Fail(u16),
-    /// There is so many tenths as much data, 11 to [`FACTOR_TENTHS_MAX`].
+    /// The data grows by a factor in tenths, from 11 to [`FACTOR_TENTHS_MAX`].
     Grow { factor_tenths: u32 },
-    /// There is one of so many tenths as much data, 11 to [`FACTOR_TENTHS_MAX`].
+    /// The data shrinks by a factor in tenths, from 11 to [`FACTOR_TENTHS_MAX`].
     Shrink { factor_tenths: u32 },
 }
 
-/// Why a text is no change.
+/// Error from parsing a [`Change`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ChangeError {
-    /// No change of that name.
+    /// An unknown change; contains its name.
     Name(String),
-    /// A change without what it needs, or with more; holds an example.
+    /// Missing, extra or invalid arguments; contains a valid example.
     Shape(&'static str),
-    /// A factor that is not from 1.1 to 1000 with one decimal at most.
+    /// A factor outside 1.1 to 1000, or with more than one decimal.
     Factor(String),
     /// More than [`CHANGES_MAX`].
     TooMany,
 }
 
-/// Reads changes on lines or between semicolons, up to the first that is none; empty ones are nothing.
+/// Parses changes separated by newlines or semicolons, skipping empty ones. Fails at the first invalid change.
 pub fn parse_changes(text: &str) -> Result<Vec<Change>, ChangeError> {
     let mut changes = Vec::new();
     for line in text.split(['\n', ';']).map(str::trim).filter(|line| !line.is_empty()) {
@@ -62,7 +62,7 @@ pub fn parse_changes(text: &str) -> Result<Vec<Change>, ChangeError> {
     Ok(changes)
 }
 
-/// The changes as one line, for links: `add; remove n2`.
+/// Formats changes as one line for URLs: `add; remove n2`.
 pub fn write_changes(changes: &[Change]) -> String {
     let mut text = String::new();
     for change in changes {
@@ -94,7 +94,7 @@ impl FromStr for Change {
     }
 }
 
-/// Reads `[3] [weight 2]`.
+/// Parses `[3] [weight 2]`.
 fn parse_add(words: &[&str]) -> Result<Change, ChangeError> {
     let (n, weight) = match *words {
         [] => ("1", "1"),
@@ -107,7 +107,7 @@ fn parse_add(words: &[&str]) -> Result<Change, ChangeError> {
     Ok(Change::Add { n: count(n, NODES_MAX as u16)?, weight: count(weight, WEIGHT_MAX)? })
 }
 
-/// Digits alone, from `min` to `max`.
+/// Parses a number from `min` to `max` that consists only of digits.
 fn parse_count(text: &str, min: u16, max: u16) -> Option<u16> {
     let is_plain = text.bytes().all(|byte| byte.is_ascii_digit());
     text.parse().ok().filter(|number| is_plain && (min..=max).contains(number))
@@ -118,7 +118,7 @@ fn parse_node(text: &str, example: &'static str) -> Result<u16, ChangeError> {
     number.ok_or(ChangeError::Shape(example))
 }
 
-/// Reads `1.5` as 15 tenths.
+/// Parses `1.5` as 15 tenths.
 fn parse_factor(text: &str) -> Result<u32, ChangeError> {
     let (whole, tenth) = text.split_once('.').unwrap_or((text, "0"));
     let tenths = parse_count(whole, 0, 1_000).zip(parse_count(tenth, 0, 9).filter(|_| tenth.len() == 1));

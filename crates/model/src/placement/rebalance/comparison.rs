@@ -1,20 +1,20 @@
-//! The same changes under one scheme after the other.
+//! Runs the same cluster changes under several schemes, for comparison.
 
 use crate::job::Job;
 use crate::placement::rebalance::{Fault, Plan, RebalanceOutcome, Scheme, Setup, plan};
 
-/// Plans of several schemes, of which one at a time is in memory.
+/// Resumable job that plans one scheme at a time, so that only one plan is in memory.
 #[derive(Clone, Debug)]
 pub struct Comparison {
     setup: Setup,
     schemes: Vec<Scheme>,
-    /// The one in hand.
+    /// The plan in progress.
     plan: Option<Plan>,
     found: Vec<(Scheme, Result<RebalanceOutcome, Fault>)>,
 }
 
-/// Compares schemes on a setup's changes; its own scheme has no say. For a scheme that cannot do them, the outcome is
-/// why.
+/// Starts a job that applies a setup's changes under each of `schemes`, ignoring the setup's own scheme. A scheme that
+/// cannot apply them yields an error.
 pub fn compare(setup: &Setup, schemes: &[Scheme]) -> Comparison {
     Comparison { setup: setup.clone(), schemes: schemes.to_vec(), plan: None, found: Vec::new() }
 }

@@ -1,31 +1,30 @@
-//! Shards that follow the data: ranges of hashes, split when they grow too large and merged when they are small.
+//! Dynamic partitioning: hash ranges that split when they grow too large and merge when they shrink.
 //!
-//! An empty database is one shard on one node. A shard above its limit is split at the median of its keys, and one half
-//! goes to the least loaded node, if that makes the two nodes more even. Two neighbours are merged when they have at
-//! most half the limit together, on the node of the larger. After nodes have come or gone, and after merging, whole
-//! shards go from the most to the least loaded node until no single one would make those two more even.
+//! An empty database is one shard on one node. A shard above the limit is split at its median key, and one half moves
+//! to the least loaded node if that improves the two nodes' balance. Adjacent shards merge if together they hold at
+//! most half the limit, on the node of the larger. After a membership change or a merge, whole shards move from the
+//! most to the least loaded node until no single move improves their balance.
 //!
-//! The chapter splits ranges of hashes, so that all schemes place the same keys alike; databases that keep keys in
-//! order split ranges of keys in the same way. Keys are counted in 2^16 cells of equal width, and a split falls between
-//! two.
+//! This module splits hash ranges, so that all schemes work on the same hashes; databases with sorted keys split key
+//! ranges in the same way. Keys are counted in 2^16 cells of equal width, and splits fall on cell boundaries.
 
 use crate::placement::rebalance::placement::Places;
 use crate::placement::ring::Node;
 
-/// Keys are counted by so many first bits of their hash.
+/// Number of top hash bits that select a key's cell.
 const CELL_BITS: u32 = 16;
 const N_CELLS: usize = 1 << CELL_BITS;
 
-/// Shards with their keys counted.
+/// A dynamically partitioned hash space, with key counts.
 #[derive(Clone, Debug)]
 pub struct Dynamic {
-    /// The keys of each cell.
+    /// Number of keys in each cell.
     cells: Vec<u32>,
     /// The shard of each cell.
     shard_of: Vec<u16>,
     shards: Vec<Shard>,
     nodes: Vec<Node>,
-    /// The keys of each node, in the same order.
+    /// Number of keys on each node, in the order of `nodes`.
     loads: Vec<u32>,
     /// A shard with more keys is split.
     keys_max: u32,
@@ -33,15 +32,15 @@ pub struct Dynamic {
 
 #[derive(Clone, Copy, Debug)]
 struct Shard {
-    /// Its first cell, and the one after its last.
+    /// Half-open range of the shard's cells.
     cells: (u32, u32),
-    /// The place of its node.
+    /// Index of the shard's node.
     at: usize,
     n_keys: u32,
 }
 
 impl Dynamic {
-    /// One shard on the first node, without keys. It is split above so many.
+    /// Creates one empty shard on the first node. Shards split above `keys_max` keys.
     pub fn new(nodes: &[Node], keys_max: u32) -> Dynamic {
         assert!(!nodes.is_empty(), "somebody must hold the keys");
         Dynamic {
@@ -54,25 +53,25 @@ impl Dynamic {
         }
     }
 
-    /// Who holds the keys with this hash.
+    /// Returns the node that owns a key hash.
     pub fn owner(&self, hash: u64) -> u16 {
         let shard = self.shard_of[cell(hash)];
         self.nodes[self.shards[usize::from(shard)].at].id
     }
 
-    /// How many shards there are now.
+    /// Returns the current number of shards.
     pub fn n_shards(&self) -> u32 {
         self.shards.len() as u32
     }
 
-    /// The last hash of each shard with its node, in the order of hashes.
+    /// Returns each shard's last hash and node, in hash order.
     pub fn tokens(&self) -> Vec<(u64, u16)> {
         let last = |end: u32| (u64::from(end) << (64 - CELL_BITS)).wrapping_sub(1);
         let token = |shard: Shard| (last(shard.cells.1), self.nodes[shard.at].id);
         self.left_to_right().map(token).collect()
     }
 
-    /// A key is written.
+    /// Inserts a key, splitting its shard if it becomes too large.
     pub fn insert(&mut self, hash: u64) {
         let cell = cell(hash);
         let shard = usize::from(self.shard_of[cell]);
@@ -84,7 +83,7 @@ impl Dynamic {
         }
     }
 
-    /// A key that is there is deleted.
+    /// Deletes a key, which must exist.
     pub fn delete(&mut self, hash: u64) {
         let cell = cell(hash);
         let shard = usize::from(self.shard_of[cell]);
@@ -93,7 +92,7 @@ impl Dynamic {
         self.loads[self.shards[shard].at] -= 1;
     }
 
-    /// Merges what has become small.
+    /// Merges adjacent shards that have become small.
     pub fn merge(&mut self) {
         let mut merged: Vec<Shard> = Vec::with_capacity(self.shards.len());
         for next in self.left_to_right() {
@@ -114,7 +113,7 @@ impl Dynamic {
         self.shards.iter().for_each(|shard| self.loads[shard.at] += shard.n_keys);
     }
 
-    /// Other nodes are there: shards of those that went find a new home, each on the least loaded node.
+    /// Replaces the set of nodes. Each shard of a departed node moves to the least loaded node.
     pub fn on_nodes(&mut self, nodes: &[Node]) {
         let (places, old) = (Places::of(nodes), std::mem::replace(&mut self.nodes, nodes.to_vec()));
         let home: Vec<Option<usize>> = self.shards.iter().map(|shard| places.of_node(old[shard.at].id)).collect();
@@ -132,8 +131,8 @@ impl Dynamic {
         }
     }
 
-    /// Moves up to `n_max` whole shards, each from the most to the least loaded node, as long as that makes the two
-    /// more even; whether it does no more.
+    /// Moves up to `n_max` shards from the most to the least loaded node while that improves their balance. Returns
+    /// whether no further move helps.
     pub fn even_out(&mut self, n_max: u32) -> bool {
         let mut held: Vec<Vec<u16>> = vec![Vec::new(); self.nodes.len()];
         self.shards.iter().enumerate().for_each(|(shard, of)| held[of.at].push(shard as u16));
@@ -141,7 +140,7 @@ impl Dynamic {
             let (from, to) = (self.most_loaded(), self.least_loaded());
             let n_keys = |shard: u16| self.shards[usize::from(shard)].n_keys;
             let helps = |(_, shard): &(usize, u16)| self.is_more_even(from, to, n_keys(*shard));
-            // The one that leaves the higher of the two loads lowest; of equal ones, the first.
+            // Choose the shard that minimises the higher of the two loads; the first on a tie.
             let candidates = held[from].iter().copied().enumerate().filter(helps);
             let best = candidates.min_by_key(|(_, shard)| self.higher_after(from, to, n_keys(*shard)));
             let Some((place, shard)) = best else { return true };
@@ -156,7 +155,7 @@ impl Dynamic {
         false
     }
 
-    /// The shards in the order of their cells.
+    /// Iterates over the shards in hash order.
     fn left_to_right(&self) -> impl Iterator<Item = Shard> {
         let mut cell = 0;
         std::iter::from_fn(move || {
@@ -187,19 +186,19 @@ impl Dynamic {
         self.loads[upper_at] += n_upper;
     }
 
-    /// Whether moving so many keys lowers the higher of two nodes' loads.
+    /// Returns whether moving `n_keys` lowers the higher of the two nodes' loads.
     fn is_more_even(&self, from: usize, to: usize, n_keys: u32) -> bool {
         n_keys > 0 && from != to && self.higher_after(from, to, n_keys) < self.relative(from, self.loads[from])
     }
 
-    /// The higher load of two nodes after so many keys have gone from one to the other.
+    /// Returns the higher of the two nodes' loads after moving `n_keys`.
     fn higher_after(&self, from: usize, to: usize, n_keys: u32) -> u64 {
         self.relative(from, self.loads[from] - n_keys).max(self.relative(to, self.loads[to] + n_keys))
     }
 
-    /// A load for each unit of weight, in units that all weights divide.
+    /// Returns a load per unit of weight, scaled so that the division is exact.
     fn relative(&self, at: usize, load: u32) -> u64 {
-        // 840 is divided by every number up to 8.
+        // 840 is the least common multiple of 1 to 8.
         u64::from(load) * 840 / u64::from(self.nodes[at].weight)
     }
 

@@ -1,16 +1,15 @@
-//! What moves when nodes come and go, fail, or the data grows: seven schemes on the same keys.
+//! Rebalancing: the data that seven partitioning schemes move when nodes join, leave or fail, or the data grows.
 //!
-//! A [`Scheme`] says which node holds a key, a [`Change`] is what happens to the cluster, and a [`plan`] does changes
-//! one after the other and tells for each what moved, from where to where, how even it is before and after, and how
-//! long it takes. The keys are `user-00000000`, `user-00000001` …, each with as many bytes; when data shrinks, the
-//! newest go first.
+//! A [`Scheme`] maps keys to nodes and a [`Change`] is an event in the cluster. [`plan()`] applies changes in order,
+//! and reports for each which keys moved between which nodes, the balance before and after, and the duration. The keys
+//! are `user-00000000`, `user-00000001` …, all of the same size. When the data shrinks, the newest keys are deleted
+//! first.
 //!
-//! Only the first copy of every key is followed. While it moves, its old owner goes on answering, and the new one
-//! begins when it has all of it. A node that failed answers nothing and sends nothing: then another node that holds a
-//! copy answers and sends, one for each key, evenly chosen among those left; which node holds the second copy is the
-//! business of replication, and not modelled.
+//! Only each key's primary copy is tracked. During a move the old owner keeps serving it, until the new owner has all
+//! the data. A failed node serves and sends nothing; each of its keys is then served and sent by a replica, chosen
+//! uniformly among the remaining nodes. Replica placement itself is not modelled.
 //!
-//! Left out: what requests cost meanwhile, writes that come during a move, and more than one move at a time.
+//! Not modelled: the cost of requests or writes during a move, and concurrent changes.
 
 mod change;
 mod comparison;
@@ -35,6 +34,6 @@ pub use scheme::{Cost, SCHEMES, SHARDS_MAX, Scheme, SchemeError};
 #[deprecated(note = "now `MigrationSource`")]
 pub type Meanwhile = MigrationSource;
 
-/// The earlier name of [`RebalanceOutcome`].
+/// Deprecated alias of [`RebalanceOutcome`].
 #[deprecated(note = "now `RebalanceOutcome`")]
 pub type Outcome = RebalanceOutcome;

@@ -1,4 +1,4 @@
-//! What a plan comes to: how the keys lie before and after each change, and what moved between.
+//! Results of a rebalancing plan: the key distribution before and after each change, and the keys moved.
 
 use crate::maths::load_skew::cv_ppm;
 use crate::placement::rebalance::Change;
@@ -6,101 +6,101 @@ use crate::placement::ring::{Arc, Handover, Node};
 use crate::prng::{Fnv1a, short_name};
 use crate::tick::Tick;
 
-/// States and changes in turn: a state, a change, the state after it …
+/// The sequence of cluster states, and the stages between them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct RebalanceOutcome {
-    /// One more than there are changes.
+    /// The initial state, then the state after each change.
     pub states: Vec<State>,
-    /// What each change moved.
+    /// The data moved by each change.
     pub stages: Vec<Stage>,
-    /// Some keys, with who held them in each state.
+    /// A sample of keys, with their owner in each state.
     pub followed: Vec<Followed>,
 }
 
-/// How the keys lie.
+/// Distribution of keys over the nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct State {
-    /// The nodes by number, each with the keys it holds.
+    /// The nodes in id order, each with its number of keys.
     pub nodes: Vec<(Node, u32)>,
-    /// All keys.
+    /// Total number of keys.
     pub n_keys: u32,
-    /// All shards, or tokens; 0 where every key goes its own way.
+    /// Number of shards or tokens; 0 if the scheme places keys individually.
     pub n_shards: u32,
-    /// How even the nodes' loads are.
+    /// Balance of the nodes' loads.
     pub evenness: Evenness,
-    /// The circle of hashes for drawing, where ranges of hashes have owners; empty elsewhere.
+    /// Arcs of the hash ring for drawing; empty unless the scheme assigns hash ranges.
     pub arcs: Vec<Arc>,
-    /// Where shards follow the data, and so only the run knows: the last hash of each with its node, in that order.
+    /// For dynamic partitioning, whose shards depend on the data: each shard's last hash and node, in hash order.
     pub shards: Vec<(u64, u16)>,
 }
 
-/// How even loads are: each is compared with the node's fair share, which is proportional to its weight.
+/// Load balance, measured against each node's fair share, which is proportional to its weight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Evenness {
-    /// The coefficient of variation of the loads for each unit of weight, in millionths.
+    /// Coefficient of variation of load per unit of weight, in parts per million.
     pub cv_ppm: u32,
     /// The most loaded node's load as a multiple of its fair share, in thousandths.
     pub max_permille: u32,
-    /// The least loaded node's.
+    /// The least loaded node's load as a multiple of its fair share, in thousandths.
     pub min_permille: u32,
 }
 
-/// What a change moved.
+/// The data moved by one change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Stage {
     pub change: Change,
-    /// The nodes that were there before or are after, by number.
+    /// Nodes present before or after the change, in id order.
     pub loads: Vec<Load>,
-    /// Keys that were there before and still are.
+    /// Number of keys that exist both before and after.
     pub n_kept: u32,
-    /// Those of them that another node owns now.
+    /// Number of those keys whose owner changed.
     pub n_moved: u32,
-    /// As many as any scheme must move so that every node has its fair share.
+    /// Minimum number that any scheme must move to give every node its fair share.
     pub n_moved_min: u32,
-    /// Moved from a node that stayed to one that had been there before: nobody had to.
+    /// Keys moved unnecessarily, from a remaining node to another existing node.
     pub n_between_old: u32,
-    /// The pairs with most keys, most first, at most [`FLOWS_MAX`].
+    /// The largest flows, in descending order; at most [`FLOWS_MAX`].
     pub flows: Vec<Flow>,
-    /// All pairs between which keys move.
+    /// Total number of node pairs between which keys move.
     pub n_flows: u32,
-    /// Who answers for the keys that move.
+    /// Migration source: the node that serves keys while they move.
     pub meanwhile: MigrationSource,
-    /// How long it takes at the setup's bandwidth: until the busiest link, in or out, is done.
+    /// Time until the busiest inbound or outbound link finishes, at the setup's bandwidth.
     pub duration: Tick,
-    /// The node with that link, and whether it sends on it.
+    /// The node with that link, and whether the link is outbound.
     pub busiest: Option<(u16, bool)>,
-    /// What changes hands on the circle, where ranges of hashes have owners; empty elsewhere.
+    /// Arcs of the ring that change owner; empty unless the scheme assigns hash ranges.
     pub handovers: Vec<Handover>,
 }
 
-/// A node before and after a change, in keys.
+/// A node's key counts before and after a change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Load {
     pub node: Node,
-    /// None if it was not there.
+    /// `None` if the node has just joined.
     pub n_before: Option<u32>,
-    /// None if it is gone.
+    /// `None` if the node has left.
     pub n_after: Option<u32>,
     pub n_sent: u32,
     pub n_received: u32,
 }
 
-/// Keys that go from one node to another.
+/// Keys that move from one node to another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Flow {
-    /// Who sends; none if nobody is left who holds a copy, and it comes from a back-up.
+    /// The sender; `None` if no replica is left and the keys are restored from a backup.
     pub from: Option<u16>,
     pub to: u16,
     pub n_keys: u32,
 }
 
-/// Who answers requests for a key, and sends it, until its new owner has all of it.
+/// The source that serves and sends a key until its new owner has all the data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum MigrationSource {
@@ -108,32 +108,32 @@ pub enum MigrationSource {
     Nobody,
     /// The old owner.
     OldOwner,
-    /// For the keys of this node, which failed, another node that holds a copy; for others, the old owner.
+    /// A replica for the keys of this failed node; the old owner for other keys.
     CopiesOf(u16),
-    /// This node failed, and it was one of two: what it had is on the one that is left, or in a back-up.
+    /// This node failed in a cluster of two, so its data is on the remaining node or in a backup.
     BackupOf(u16),
 }
 
-/// A key whose owners are remembered.
+/// A key whose owner is tracked through all states.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Followed {
-    /// Its place among all keys: `user-00000007` is 7.
+    /// The key's index: 7 for `user-00000007`.
     pub number: u32,
     pub hash: u64,
-    /// In each state; none where it is not there yet, or no more.
+    /// The owner in each state; `None` while the key does not exist.
     pub owners: Vec<Option<u16>>,
 }
 
-/// The most flows of a [`Stage`].
+/// Maximum number of flows in a [`Stage`].
 pub const FLOWS_MAX: usize = 24;
-/// The most arcs of a [`State`], and handovers of a [`Stage`].
+/// Maximum number of arcs in a [`State`], and of handovers in a [`Stage`].
 pub const ARCS_MAX: usize = 720;
-/// The most keys that are [`Followed`]: the first ones.
+/// Number of keys, from the first, that each get a [`TrackedKey`].
 pub const FOLLOWED_MAX: u32 = 200;
 
 impl Evenness {
-    /// Of these loads; all fair where there is none.
+    /// Computes the balance of these loads. Without any load, it is perfect.
     pub fn of(loads: &[(Node, u32)]) -> Evenness {
         let total: u64 = loads.iter().map(|(_, n)| u64::from(*n)).sum();
         let weights: u64 = loads.iter().map(|(node, _)| u64::from(node.weight)).sum();
@@ -152,20 +152,19 @@ impl Evenness {
 }
 
 impl State {
-    /// Who holds the keys with this hash, where shards follow the data. For all other schemes it follows from the nodes
-    /// ([`super::Placement`]).
+    /// Returns the owner of a key hash under dynamic partitioning. For other schemes, use [`super::Placement`].
     pub fn owner(&self, hash: u64) -> Option<u16> {
         self.shards.get(self.shards.partition_point(|(last, _)| *last < hash)).map(|(_, node)| *node)
     }
 }
 
 impl Stage {
-    /// The share of the kept keys that moved, in millionths.
+    /// Returns the share of surviving keys that moved, in parts per million.
     pub fn moved_ppm(&self) -> u32 {
         ppm(self.n_moved, self.n_kept)
     }
 
-    /// The share of the kept keys that any scheme must move, in millionths.
+    /// Returns the share of surviving keys that any scheme must move, in parts per million.
     pub fn moved_min_ppm(&self) -> u32 {
         ppm(self.n_moved_min, self.n_kept)
     }
@@ -176,7 +175,7 @@ fn ppm(part: u32, all: u32) -> u32 {
 }
 
 impl RebalanceOutcome {
-    /// A short name for where everything is, and what moved.
+    /// Returns a short hash of all states and stages.
     pub fn fingerprint(&self) -> String {
         let mut hash = Fnv1a::default();
         let mut take = |words: &[u32]| words.iter().for_each(|word| hash.word(u64::from(*word)));

@@ -1,12 +1,12 @@
-//! A fixed number of shards on each node: a node that joins halves so many of the largest shards, and takes one half of
-//! each; one that leaves gives each of its shards to the neighbour behind it.
+//! Partitioning proportional to nodes: each node has a fixed number of shards. A joining node splits that many of the
+//! largest shards and takes half of each. A leaving node's shards merge into their successors on the ring.
 //!
-//! Nothing but these halves moves. With N equal nodes, a joining one ends with half a fair share, 1/(2N), because it
-//! halves only as many shards as it is to have; and once N more have come, all are equal again. Halving shards at
-//! random instead, as is often described, leaves the first nodes with ever more: the N-th node to come takes a part of
-//! 1/(2N) of what each has, whatever that is, so the first still has about 1/√N of all.
+//! Only those halves move. With N equal nodes, a new node gets about half of its fair share, 1/(2N), because it splits
+//! only as many shards as it is to own; after N more have joined, all are equal again. Splitting random shards instead,
+//! as is often described, overloads the first nodes: the N-th node takes 1/(2N) of each node's data regardless of its
+//! size, so the first still has about 1/√N of the total.
 //!
-//! Sizes are compared by powers of two, and lots decide among those between the same two powers.
+//! Shard sizes are compared by power of two, and ties are broken at random.
 
 use rand_xoshiro::rand_core::Rng;
 
@@ -16,17 +16,17 @@ use crate::prng;
 
 #[derive(Clone, Copy)]
 struct Shard {
-    /// How many hashes it has, less one.
+    /// Number of hashes in the shard, minus one.
     width: u64,
-    /// Its last hash.
+    /// The shard's last hash.
     end: u64,
     node: u16,
 }
 
-/// The shards after these nodes have joined one after the other. The first has equal shards.
+/// Builds the ring by joining `nodes` in order. The first node starts with equal shards.
 ///
 /// # Panics
-/// If there is no node.
+/// Panics if `nodes` is empty.
 pub fn ring(nodes: &[Node], shards: u16, seed: u64) -> Ring {
     let n = u64::from(shards) * u64::from(nodes[0].weight);
     let end = |i: u64| ((u128::from(i) << 64) / u128::from(n)) as u64;
@@ -35,10 +35,10 @@ pub fn ring(nodes: &[Node], shards: u16, seed: u64) -> Ring {
     join(first, &nodes[1..], shards, seed)
 }
 
-/// The shards when these nodes are there: who is missing has left, who is new has joined.
+/// Updates a ring for a new node set: missing nodes leave and new ones join.
 ///
 /// # Panics
-/// If no node stays.
+/// Panics if no node remains.
 pub fn changed(before: &Ring, nodes: &[Node], shards: u16, seed: u64) -> Ring {
     let places = Places::of(nodes);
     let stay: Vec<(u64, u16)> = before.tokens().filter(|(_, node)| places.of_node(*node).is_some()).collect();
@@ -50,9 +50,9 @@ pub fn changed(before: &Ring, nodes: &[Node], shards: u16, seed: u64) -> Ring {
     join(ring.tokens().enumerate().map(shard), &joining, shards, seed)
 }
 
-/// Lets nodes join, one after the other.
+/// Joins `nodes` in order to a ring of the `first` shards.
 fn join(first: impl Iterator<Item = Shard>, nodes: &[Node], shards: u16, seed: u64) -> Ring {
-    // By the zeros before a width's first bit: the larger, the fewer.
+    // Size classes by the width's leading zeros, so the largest shards come first.
     let mut by_size: Vec<Vec<Shard>> = vec![Vec::new(); 65];
     let mut halves: Vec<Shard> = Vec::new();
     let put = |by_size: &mut Vec<Vec<Shard>>, shard: Shard| by_size[shard.width.leading_zeros() as usize].push(shard);
@@ -61,10 +61,10 @@ fn join(first: impl Iterator<Item = Shard>, nodes: &[Node], shards: u16, seed: u
         let mut lots = prng::stream(seed, "halves", &format!("n{}", node.id));
         for _ in 0..u32::from(shards) * u32::from(node.weight) {
             if by_size.iter().all(Vec::is_empty) {
-                // More than there were: the halves are halved.
+                // The node needs more shards than there were, so split the halves again.
                 halves.drain(..).for_each(|half| put(&mut by_size, half));
             }
-            // What has one hash alone is the last class, and stays whole.
+            // The last class holds shards of one hash, which cannot be split.
             let Some(largest) = by_size[..64].iter_mut().find(|class| !class.is_empty()) else { break };
             let lot = ((lots.next_u64() >> 32) * largest.len() as u64) >> 32;
             let old = largest.swap_remove(lot as usize);

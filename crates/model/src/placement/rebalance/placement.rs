@@ -1,4 +1,4 @@
-//! Where keys are under a scheme: its table, its ring, or nothing but the list of nodes.
+//! Key-to-node lookup for each scheme: a shard table, a ring, or just the list of nodes.
 
 use std::borrow::Cow;
 
@@ -7,28 +7,28 @@ use crate::placement::rebalance::{Dynamic, Scheme, per_node};
 use crate::placement::rendezvous::Rendezvous;
 use crate::placement::ring::{Node, Ring};
 
-/// Who holds which keys.
+/// The mapping from key hashes to nodes under one scheme.
 #[derive(Clone, Debug)]
 pub enum Placement {
-    /// The hash's remainder is a slot; a node has as many slots as its weight.
+    /// Hash mod N over slots; a node has one slot per unit of weight.
     ModN { slots: Vec<u16> },
     /// The node of each shard; shards are equal ranges of hashes.
     Fixed { owners: Vec<u16> },
-    /// Ranges of hashes that follow the data.
+    /// Dynamic partitioning of hash ranges.
     Dynamic(Dynamic),
-    /// Tokens: drawn for each node alone, or where the largest shards were halved.
+    /// A token ring, from consistent hashing or from splitting the largest shards.
     Ring(Ring),
-    /// Scores.
+    /// Rendezvous hashing.
     Rendezvous(Rendezvous),
-    /// The slot comes from the hash alone; a node has as many slots as its weight.
+    /// Jump hashing over slots; a node has one slot per unit of weight.
     Jump { slots: Vec<u16> },
 }
 
 impl Placement {
-    /// How keys are placed at first, with no key there yet. A shard is split above so many keys, where shards are.
+    /// Creates the initial placement of an empty cluster. Dynamic shards split above `split_keys` keys.
     ///
     /// # Panics
-    /// If there is no node.
+    /// Panics if `nodes` is empty.
     pub fn new(scheme: Scheme, nodes: &[Node], split_keys: u32, seed: u64) -> Placement {
         match scheme {
             Scheme::ModN => Placement::ModN { slots: slots(nodes) },
@@ -45,11 +45,11 @@ impl Placement {
         }
     }
 
-    /// The same keys on other nodes: all that changes is what the scheme makes change. Shards that follow the data are
-    /// to be evened out after that ([`Dynamic::even_out`]).
+    /// Replaces the set of nodes, moving only what the scheme requires. Dynamic shards must then be rebalanced with
+    /// [`Dynamic::even_out`].
     ///
     /// # Panics
-    /// If there is no node.
+    /// Panics if `nodes` is empty.
     pub fn on_nodes(&mut self, scheme: Scheme, nodes: &[Node], seed: u64) {
         match (self, scheme) {
             (Placement::Fixed { owners }, _) => share_out(owners, nodes),
@@ -59,7 +59,7 @@ impl Placement {
         }
     }
 
-    /// Who holds the keys with this hash.
+    /// Returns the node that owns a key hash.
     pub fn owner(&self, hash: u64) -> u16 {
         match self {
             Placement::ModN { slots } => slots[(hash % slots.len() as u64) as usize],
@@ -71,7 +71,7 @@ impl Placement {
         }
     }
 
-    /// How many shards there are, where there are some: elsewhere every key goes its own way.
+    /// Returns the number of shards, or 0 if the scheme places keys individually.
     pub fn n_shards(&self) -> u32 {
         match self {
             Placement::Fixed { owners } => owners.len() as u32,
@@ -81,13 +81,14 @@ impl Placement {
         }
     }
 
-    /// The ring, or the shards as one: each at its last hash. None where keys go their own ways.
+    /// Returns the placement as a ring with a token at each shard's last hash, or `None` if the scheme places keys
+    /// individually.
     pub fn as_ring(&self) -> Option<Cow<'_, Ring>> {
         match self {
             Placement::Ring(ring) => Some(Cow::Borrowed(ring)),
             Placement::Fixed { owners } => {
                 let n = owners.len() as u64;
-                // The first hash of the next shard, less one; rounded up as the place of a shard is rounded down.
+                // The next shard's first hash minus one, rounded up because `fixed_shard` rounds down.
                 let last = |shard: u64| (((shard + 1) << 32).div_ceil(n) << 32).wrapping_sub(1);
                 let tokens: Vec<_> = owners.iter().zip(0..).map(|(owner, shard)| (last(shard), *owner)).collect();
                 Some(Cow::Owned(Ring::of_tokens(&tokens)))
@@ -98,21 +99,21 @@ impl Placement {
     }
 }
 
-/// Owner of what has none.
+/// Sentinel for an unassigned shard or an absent node.
 const NOBODY: u16 = u16::MAX;
 
-/// Each node as often as its weight.
+/// Lists each node once per unit of weight.
 fn slots(nodes: &[Node]) -> Vec<u16> {
     assert!(!nodes.is_empty(), "somebody must hold the keys");
     nodes.iter().flat_map(|node| std::iter::repeat_n(node.id, node.weight.into())).collect()
 }
 
-/// Equal ranges of hashes: the first 32 bits, as a fraction, times the number of shards, rounded down.
+/// Maps a hash to one of `n_shards` equal ranges, using its top 32 bits.
 fn fixed_shard(hash: u64, n_shards: u64) -> usize {
     (((hash >> 32) * n_shards) >> 32) as usize
 }
 
-/// Gives shards to nodes by weight, and moves none that can stay.
+/// Assigns shards to nodes by weight, moving as few as possible.
 fn share_out(owners: &mut [u16], nodes: &[Node]) {
     let places = Places::of(nodes);
     let mut n_held = vec![0u32; nodes.len()];
@@ -121,7 +122,7 @@ fn share_out(owners: &mut [u16], nodes: &[Node]) {
     }
     let mut room = quotas(owners.len() as u32, nodes, &n_held);
     let mut next = 0;
-    // Who stays within its quota keeps what it has, from the first shard on.
+    // Each node keeps its shards, in order, up to its quota.
     let mut homeless = Vec::new();
     for (shard, &owner) in owners.iter().enumerate() {
         match places.of_node(owner).filter(|at| room[*at] > 0) {
@@ -139,7 +140,8 @@ fn share_out(owners: &mut [u16], nodes: &[Node]) {
     }
 }
 
-/// How many shards each node is to have: its part rounded down, and those left over for who holds most above that.
+/// Returns each node's shard quota: its share rounded down, with the leftovers going to the nodes that already exceed
+/// theirs most.
 fn quotas(n_shards: u32, nodes: &[Node], n_held: &[u32]) -> Vec<u32> {
     let total: u64 = nodes.iter().map(|node| u64::from(node.weight)).sum();
     let part = |node: &Node| (u64::from(n_shards) * u64::from(node.weight) / total) as u32;
@@ -156,7 +158,7 @@ fn quotas(n_shards: u32, nodes: &[Node], n_held: &[u32]) -> Vec<u32> {
     quotas
 }
 
-/// Where each node stands in a list, by its number.
+/// Map from node id to index in a list of nodes.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Places(Vec<u16>);
 

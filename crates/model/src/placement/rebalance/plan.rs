@@ -1,4 +1,4 @@
-//! Does changes one after the other, a little at a time.
+//! The rebalancing planner: a resumable job that applies cluster changes in order and tracks where every key moves.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -11,86 +11,86 @@ use crate::placement::rebalance::tally::Tally;
 use crate::placement::rebalance::{CHANGES_MAX, Change, Placement, RebalanceOutcome, Scheme};
 use crate::placement::ring::{NODES_MAX, Node, Ring, TOKENS_MAX, equal_nodes, letters};
 
-/// The most keys that a plan follows.
+/// Maximum number of keys in a plan.
 pub const KEYS_MAX: u32 = 1_000_000;
 
-/// Whole shards that are moved without looking at the clock.
+/// Number of shards moved before yielding to the caller.
 const MOVES_AT_ONCE: u32 = 100;
 
-/// What a plan depends on.
+/// All inputs of a rebalancing plan.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Setup {
     pub scheme: Scheme,
-    /// The nodes at first, by rising number.
+    /// The initial nodes, in ascending id order.
     pub nodes: Vec<Node>,
     pub changes: Vec<Change>,
-    /// The keys at first, up to [`KEYS_MAX`], which they must not exceed later either.
+    /// Initial number of keys. It must stay within [`KEYS_MAX`] through all changes.
     pub n_keys: u32,
-    /// What a key and its value weigh, in bytes.
+    /// Size of a key and its value, in bytes.
     pub key_bytes: u32,
-    /// What each node can send, and at the same time receive, in millions of bits a second.
+    /// Full-duplex bandwidth of each node, in megabits per second.
     pub mbit_per_s: u32,
-    /// Draws tokens, scores and lots.
+    /// Seed for tokens, scores and tie-breaks.
     pub seed: u64,
-    /// The number of the first key: other keys for another sample.
+    /// Number of the first key; change it to sample different keys.
     pub first_key: u32,
 }
 
-/// Why a plan cannot be made.
+/// Error for a setup that cannot be planned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Fault {
-    /// The place of the change that is impossible, from 0; none if the start is.
+    /// Index of the invalid change, or `None` if the initial setup is invalid.
     pub at: Option<usize>,
     pub kind: FaultKind,
 }
 
-/// What is impossible.
+/// The kind of a [`PlanError`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum FaultKind {
-    /// There is no node, or the last would go.
+    /// There are no nodes, or the last one would be removed.
     NoNodeLeft,
-    /// No node has this number.
+    /// No node has this id.
     NotThere(u16),
-    /// Jump hashing numbers its slots; holds the node that was to go, and the last, which alone can.
+    /// Jump hashing can remove only the last node; contains the requested node and the last one.
     NotTheLast(u16, u16),
-    /// More than [`NODES_MAX`], or numbers that are not rising.
+    /// More than [`NODES_MAX`] nodes, or ids that are not ascending.
     Nodes,
-    /// No key, or more than [`KEYS_MAX`].
+    /// No keys, or more than [`KEYS_MAX`].
     Keys,
-    /// More than [`TOKENS_MAX`] tokens or shards; or the scheme's number is beyond its limits.
+    /// More than [`TOKENS_MAX`] tokens or shards, or a scheme parameter out of range.
     Tokens,
     /// More than [`CHANGES_MAX`].
     Changes,
 }
 
-/// The cluster in one state.
+/// The cluster's nodes and number of keys between two changes.
 #[derive(Clone, Debug)]
 struct Scene {
     nodes: Vec<Node>,
     n_keys: u32,
 }
 
-/// A plan being worked out.
+/// Resumable job that computes a [`RebalanceOutcome`].
 #[derive(Clone, Debug)]
 pub struct Plan {
     setup: Setup,
-    /// One more than there are changes.
+    /// The initial epoch, then one per change.
     scenes: Vec<Scene>,
     placement: Placement,
     hashes: Vec<u64>,
-    /// Who holds each key, as far as it has been placed.
+    /// The owner of each key placed so far.
     owners: Vec<u16>,
-    /// The circle as it was drawn last.
+    /// The ring of the current epoch, for drawing.
     circle: Option<Ring>,
-    /// The one before that.
+    /// The ring of the previous epoch.
     circle_before: Option<Ring>,
-    /// The scene that is being made.
+    /// Index of the current epoch.
     scene: usize,
     work: Work,
-    /// The keys that are still to come in this work.
+    /// Keys that the current phase has yet to process.
     keys: Range<u32>,
     tally: Tally,
     n_done: u64,
@@ -98,28 +98,28 @@ pub struct Plan {
     outcome: RebalanceOutcome,
 }
 
-/// What there is to do, in this order; for each scene, all but the first.
+/// The phases of planning, in order. `Hash` runs once, and the others once per epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Work {
-    /// Of every key, the hash is computed.
+    /// Hashes every key.
     Hash,
-    /// The scene's nodes come and go.
+    /// Applies the epoch's membership change.
     Nodes,
-    /// All counts begin at zero.
+    /// Resets the counters.
     Count,
-    /// Every key that comes or goes is put into, or taken out of, shards that follow the data.
+    /// Inserts or deletes keys in dynamic shards.
     Fill,
-    /// Those shards are merged, where keys have gone.
+    /// Merges dynamic shards after keys were deleted.
     Merge,
-    /// Where nodes or keys have come or gone, those shards are evened out.
+    /// Rebalances dynamic shards.
     Even,
-    /// Of every key, the owner is found and compared with the one before.
+    /// Finds each key's owner and compares it with the previous one.
     Place,
-    /// What was counted is written down.
+    /// Records the state and stage.
     Sum,
-    /// The circle is drawn.
+    /// Computes the ring's arcs.
     Draw,
-    /// What changes hands on it is drawn.
+    /// Computes the ring's handovers.
     Compare,
 }
 
@@ -138,7 +138,7 @@ impl Default for Setup {
     }
 }
 
-/// Prepares a plan; an impossible one is refused with what is wrong.
+/// Validates a setup and creates its planning job.
 pub fn plan(setup: &Setup) -> Result<Plan, Fault> {
     let scenes = scenes(setup)?;
     let n_hashes = scenes.iter().map(|scene| scene.n_keys).max().unwrap_or_default();
@@ -162,7 +162,7 @@ pub fn plan(setup: &Setup) -> Result<Plan, Fault> {
     })
 }
 
-/// The keys that come, or else go, when a scene is made, for shards that follow the data; and whether they come.
+/// Returns the keys to insert into or delete from dynamic shards for an epoch, and whether to insert them.
 fn filled(scheme: Scheme, scenes: &[Scene], at: usize) -> (Range<u32>, bool) {
     let after = scenes[at].n_keys;
     let before = at.checked_sub(1).map_or(0, |before| scenes[before].n_keys);
@@ -173,7 +173,7 @@ fn filled(scheme: Scheme, scenes: &[Scene], at: usize) -> (Range<u32>, bool) {
 }
 
 impl Setup {
-    /// The keys of a shard above which it is split, where shards are.
+    /// Returns the number of keys above which a dynamic shard splits; 0 for other schemes.
     pub fn split_keys(&self) -> u32 {
         match self.scheme {
             Scheme::Dynamic { split_mb } => {
@@ -185,21 +185,21 @@ impl Setup {
     }
 }
 
-// --- What will happen
+// --- Epochs
 
-/// The nodes that are there after these changes. One that is not there cannot go, and nothing happens.
+/// Returns the nodes after these changes. Removing an absent node has no effect.
 pub fn nodes_after(nodes: &[Node], changes: &[Change]) -> Vec<Node> {
     let (mut nodes, mut next_id) = (nodes.to_vec(), first_free(nodes));
     changes.iter().for_each(|change| join_or_leave(&mut nodes, *change, &mut next_id));
     nodes
 }
 
-/// The number of the first node that joins.
+/// Returns the id of the next node to join.
 fn first_free(nodes: &[Node]) -> u32 {
     nodes.iter().map(|node| u32::from(node.id) + 1).max().unwrap_or_default()
 }
 
-/// Who joins gets the next number that nobody had.
+/// Applies a membership change. Joining nodes get the next unused ids.
 fn join_or_leave(nodes: &mut Vec<Node>, change: Change, next_id: &mut u32) {
     match change {
         Change::Add { n, weight } => {
@@ -211,7 +211,7 @@ fn join_or_leave(nodes: &mut Vec<Node>, change: Change, next_id: &mut u32) {
     }
 }
 
-/// All states of the cluster, as far as they are known without placing a key.
+/// Computes and validates all epochs, without placing any key.
 fn scenes(setup: &Setup) -> Result<Vec<Scene>, Fault> {
     let first = Scene { nodes: setup.nodes.clone(), n_keys: setup.n_keys };
     let fault = |at| move |kind| Fault { at, kind };
@@ -251,7 +251,7 @@ impl Scene {
         Ok(scene)
     }
 
-    /// How long finding an owner takes, in units of work.
+    /// Returns the cost of one lookup, in units of work.
     fn effort(&self, scheme: Scheme) -> u32 {
         let units: u32 = self.nodes.iter().map(|node| u32::from(node.weight)).sum();
         if scheme == Scheme::Rendezvous { 1 + units / 16 } else { 1 }
@@ -278,7 +278,7 @@ impl Scene {
     }
 }
 
-// --- Key after key
+// --- Placing keys
 
 impl Job for Plan {
     type Output = RebalanceOutcome;
@@ -287,7 +287,7 @@ impl Job for Plan {
         let mut left = units.max(1);
         while left > 0 {
             if self.keys.is_empty() {
-                // What is done at once may take some milliseconds with very many tokens: time to look at the clock.
+                // A phase without keys can take milliseconds with many tokens, so yield after each.
                 return self.is_over().then(|| std::mem::take(&mut self.outcome));
             }
             let effort = if self.work == Work::Place { self.scenes[self.scene].effort(self.setup.scheme) } else { 1 };
@@ -337,7 +337,7 @@ impl Plan {
         }
     }
 
-    /// Goes on to the next work, once one is done with all its keys, and does what has none; whether nothing is left.
+    /// Starts the next phase, running it at once if it has no per-key work. Returns whether the plan is complete.
     fn is_over(&mut self) -> bool {
         if self.work == Work::Even && !self.is_even() {
             return false;
@@ -391,7 +391,7 @@ impl Plan {
         self.tally = Tally::new(before, &self.scenes[self.scene].nodes, failed);
     }
 
-    /// What leads to the scene that is being made; nothing leads to the first.
+    /// Returns the change that leads to the current epoch; `None` for the first.
     fn change(&self) -> Option<Change> {
         self.scene.checked_sub(1).map(|change| self.setup.changes[change])
     }
@@ -403,7 +403,7 @@ impl Plan {
         }
     }
 
-    /// Evens out some more, where that is due; whether it is done.
+    /// Moves one slice of dynamic shards, if rebalancing is due. Returns whether it is complete.
     fn is_even(&mut self) -> bool {
         match (self.change(), &mut self.placement) {
             (None | Some(Change::Grow { .. }), _) => true,
@@ -412,7 +412,7 @@ impl Plan {
         }
     }
 
-    /// Writes down where everything is, and what has moved.
+    /// Records the epoch's state, and the stage that led to it.
     fn sum_up(&mut self) {
         let nodes = self.tally.nodes_after();
         if let Some((change, before)) = self.change().zip(self.outcome.states.last()) {
@@ -429,7 +429,7 @@ impl Plan {
         self.follow();
     }
 
-    /// Draws the circle as it is now.
+    /// Computes the arcs of the current ring.
     fn draw(&mut self) {
         self.circle_before = self.circle.take();
         self.circle = self.placement.as_ring().map(Cow::into_owned);
@@ -438,7 +438,7 @@ impl Plan {
         }
     }
 
-    /// Draws what has changed hands on the circle.
+    /// Computes the arcs that changed owner.
     fn compare(&mut self) {
         let both = self.circle_before.take().zip(self.circle.as_ref());
         if let Some((stage, (before, after))) = self.outcome.stages.last_mut().zip(both) {
@@ -446,7 +446,7 @@ impl Plan {
         }
     }
 
-    /// Remembers where the first keys are.
+    /// Records the owners of the tracked keys.
     fn follow(&mut self) {
         for number in 0..FOLLOWED_MAX.min(self.hashes.len() as u32) {
             let key = number as usize;
@@ -459,7 +459,7 @@ impl Plan {
     }
 }
 
-/// The hash of `user-00000042`.
+/// Returns the hash of a key such as `user-00000042`.
 fn key_hash(mut number: u32) -> u64 {
     let mut text = *b"user-00000000";
     for digit in text[5..].iter_mut().rev() {

@@ -1,13 +1,13 @@
-//! The schemes by which keys come to nodes, in one notation.
+//! The partitioning schemes and their text notation.
 //!
 //! ```text
 //! mod            hash mod N
-//! fixed 1024     so many shards in all, for ever; whole shards move
-//! dynamic 64     a shard of more than 64 MB is split, two small neighbours are merged
-//! per-node 8     so many shards on each node; a node that joins halves the largest
-//! ring 100       consistent hashing with so many virtual nodes a node
-//! rendezvous     the highest score wins
-//! jump           a slot from the hash alone
+//! fixed 1024     a fixed total number of shards; whole shards move
+//! dynamic 64     a shard above 64 MB splits, and small adjacent shards merge
+//! per-node 8     a fixed number of shards per node; a joining node splits the largest
+//! ring 100       consistent hashing with this many virtual nodes per node
+//! rendezvous     rendezvous hashing
+//! jump           jump consistent hashing
 //! ```
 
 use std::fmt;
@@ -15,9 +15,9 @@ use std::str::FromStr;
 
 use crate::placement::ring::VNODES_MAX;
 
-/// The most shards of a fixed number.
+/// Maximum number of shards for [`Scheme::Fixed`].
 pub const SHARDS_MAX: u32 = 65_536;
-/// All schemes, each with an ordinary number.
+/// All schemes, with typical parameters.
 pub const SCHEMES: [Scheme; 7] = [
     Scheme::ModN,
     Scheme::Fixed { shards: 1_024 },
@@ -27,55 +27,55 @@ pub const SCHEMES: [Scheme; 7] = [
     Scheme::Rendezvous,
     Scheme::Jump,
 ];
-/// The greatest size at which a shard is split, in MB: a terabyte.
+/// Maximum split size in MB: a terabyte.
 const SPLIT_MB_MAX: u32 = 1_000_000;
 
-/// How keys come to nodes.
+/// A scheme that maps keys to nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Scheme {
-    /// The hash's remainder says which node.
+    /// Hash mod N.
     ModN,
-    /// The hash says which of so many shards, 1 to [`SHARDS_MAX`], and a table which node has it.
+    /// A fixed number of shards, 1 to [`SHARDS_MAX`]. The hash selects the shard, and a table its node.
     Fixed { shards: u32 },
-    /// Shards are ranges of hashes that are split above so many MB, at the median of their keys; two neighbours are
-    /// merged that have at most half of that together.
+    /// Hash ranges that split at their median key above `split_mb`. Adjacent shards merge if together they hold at most
+    /// half of that.
     Dynamic { split_mb: u32 },
-    /// So many shards for each unit of weight of a node, 1 to [`VNODES_MAX`].
+    /// A fixed number of shards per unit of node weight, 1 to [`VNODES_MAX`].
     PerNode { shards: u16 },
-    /// So many tokens for each unit of weight of a node, 1 to [`VNODES_MAX`].
+    /// Consistent hashing with `vnodes` tokens per unit of node weight, 1 to [`VNODES_MAX`].
     Ring { vnodes: u16 },
-    /// Every node scores every key.
+    /// Rendezvous hashing: every node scores every key.
     Rendezvous,
     /// Jump hashing: only the last node can be removed.
     Jump,
 }
 
-/// Why a text is no scheme.
+/// Error from parsing a [`Scheme`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SchemeError {
-    /// No scheme of that name.
+    /// An unknown scheme; contains its name.
     Name(String),
-    /// A scheme without its number, or with one that it does not take; holds the name, an example and the greatest.
+    /// A missing or invalid parameter; contains the scheme's name, an example and the maximum.
     Number(&'static str, u32, u32),
 }
 
-/// What it takes to find the node of a key.
+/// The cost of looking up a key's node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cost {
-    /// Hashes, scores or random numbers that are computed, in hundredths; the key's own hash is one of them.
+    /// Hashes, scores or random numbers computed, in hundredths, including the key's own hash.
     pub n_hashes_hundredths: u32,
-    /// Entries of a sorted table that are compared with the key's hash, at most; 0 where the place is computed.
+    /// Maximum number of comparisons; 0 if the position is computed directly.
     pub n_comparisons: u32,
-    /// Entries that whoever looks up must know: nodes, tokens, or shards with their nodes.
+    /// Size of the routing metadata: the number of nodes, tokens or shards.
     pub n_entries: u32,
 }
 
 impl Cost {
-    /// Of a scheme when there are so many units of weight in all, and so many shards, for those schemes that have some.
+    /// Returns a scheme's lookup cost for a total node weight of `n_units` and, if it has shards, `n_shards` of them.
     pub fn of(scheme: Scheme, n_units: u32, n_shards: u32) -> Cost {
         let in_table = |n_comparisons| Cost { n_hashes_hundredths: 100, n_comparisons, n_entries: n_shards };
-        // Halving: the least c with 2^c at least the number of entries.
+        // Binary search takes ⌈log₂ n⌉ comparisons.
         let by_halving = || in_table(n_shards.max(1).next_power_of_two().ilog2());
         match scheme {
             Scheme::ModN => Cost { n_hashes_hundredths: 100, n_comparisons: 0, n_entries: n_units },
@@ -84,7 +84,7 @@ impl Cost {
             Scheme::Rendezvous => {
                 Cost { n_hashes_hundredths: 100 + 100 * n_units, n_comparisons: n_units, n_entries: n_units }
             }
-            // The b-th slot is visited with the chance 1/b, and each visit draws once.
+            // The b-th slot is visited with probability 1/b, and each visit draws one number.
             Scheme::Jump => {
                 let draws = (1..=n_units).map(|b| 10_000 / b).sum::<u32>().div_ceil(100);
                 Cost { n_hashes_hundredths: 100 + draws, n_comparisons: 0, n_entries: n_units }
@@ -94,7 +94,7 @@ impl Cost {
 }
 
 impl Scheme {
-    /// The name in links, without the number.
+    /// Returns the scheme's name in the notation, without its parameter.
     pub fn name(self) -> &'static str {
         match self {
             Scheme::ModN => "mod",
@@ -107,7 +107,7 @@ impl Scheme {
         }
     }
 
-    /// Its number, with which it is written.
+    /// Returns the scheme's parameter, if it has one.
     pub fn number(self) -> Option<u32> {
         match self {
             Scheme::Fixed { shards } => Some(shards),
@@ -118,7 +118,7 @@ impl Scheme {
         }
     }
 
-    /// Whether the number is within its limits.
+    /// Returns whether the parameter is in range.
     pub fn is_valid(self) -> bool {
         let max = match self {
             Scheme::Fixed { .. } => SHARDS_MAX,
@@ -219,7 +219,7 @@ mod tests {
         assert_eq!(cost("fixed 1024", 10, 1024), (100, 0, 1024));
         assert_eq!(cost("ring 100", 1000, 100_000), (100, 17, 100_000));
         assert_eq!(cost("rendezvous", 10, 0), (1100, 10, 10));
-        // The 10th harmonic number is 2.929, and sums of rounded parts are a little less.
+        // The 10th harmonic number is 2.929; truncating each term gives slightly less.
         assert_eq!(cost("jump", 10, 0), (393, 0, 10));
     }
 }

@@ -1,4 +1,4 @@
-//! Counts what moves, from where to where, while the keys go by.
+//! Counters for the keys that one change moves between each pair of nodes.
 
 use crate::placement::hash;
 use crate::placement::rebalance::outcome::{FLOWS_MAX, Flow, Load, MigrationSource, Stage};
@@ -7,30 +7,30 @@ use crate::placement::rebalance::{Change, Setup};
 use crate::placement::ring::Node;
 use crate::tick::Tick;
 
-/// What moves between two states.
+/// Movement counters between two states. Per-node vectors are indexed like `nodes`.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Tally {
-    /// The nodes before, then those that joined.
+    /// The nodes before the change, followed by those that joined.
     nodes: Vec<Node>,
     n_before: usize,
-    /// Which of them are there after.
+    /// Whether each node is present after the change.
     stays: Vec<bool>,
-    /// The places of those that are there after, in the same order.
+    /// Indices of the nodes that are present afterwards, in order.
     after: Vec<usize>,
     places: Places,
-    /// The place of the node that failed.
+    /// Index of the failed node, if any.
     failed: Option<usize>,
-    /// For each node, the keys that were on it and still exist.
+    /// Number of each node's previous keys that still exist.
     n_kept: Vec<u32>,
-    /// For each node, the keys on it after.
+    /// Number of keys on each node afterwards.
     n_after: Vec<u32>,
-    /// For each node, the keys that it sends; the last is the back-up.
+    /// Number of keys that each node sends. The extra last entry is the backup.
     n_sent: Vec<u32>,
-    /// For each node, the keys that it receives.
+    /// Number of keys that each node receives.
     n_received: Vec<u32>,
-    /// Keys that went between nodes which are there before and after.
+    /// Keys moved between nodes that are present both before and after.
     n_between_old: u32,
-    /// Keys by sender and receiver; the last row is the back-up's.
+    /// Matrix of key counts by sender and receiver. The last row is the backup.
     flows: Vec<u32>,
 }
 
@@ -60,7 +60,7 @@ impl Tally {
         }
     }
 
-    /// A key was on one node, and is on the same or another one now.
+    /// Counts an existing key with its old and new owner, which may be the same.
     pub(crate) fn kept(&mut self, hash: u64, from: u16, to: u16) {
         let (from, to) = (self.place(from), self.place(to));
         self.n_kept[from] += 1;
@@ -74,18 +74,18 @@ impl Tally {
         }
     }
 
-    /// A key was not there before.
+    /// Counts a new key.
     pub(crate) fn new_key(&mut self, to: u16) {
         let to = self.place(to);
         self.n_after[to] += 1;
     }
 
-    /// The nodes after, each with its keys.
+    /// Returns the nodes after the change, each with its number of keys.
     pub(crate) fn nodes_after(&self) -> Vec<(Node, u32)> {
         self.after.iter().map(|at| (self.nodes[*at], self.n_after[*at])).collect()
     }
 
-    /// Everything that was counted, for a change before which the nodes held so many keys.
+    /// Builds the [`Stage`] for a change, given each node's previous number of keys.
     pub(crate) fn stage(&self, change: Change, before: &[(Node, u32)], setup: &Setup) -> Stage {
         let loads: Vec<Load> = (0..self.nodes.len()).map(|at| self.load(at, before.get(at).map(|(_, n)| *n))).collect();
         let (flows, n_flows) = self.top_flows();
@@ -113,7 +113,8 @@ impl Tally {
         self.places.of_node(node).unwrap_or_default()
     }
 
-    /// Who sends a copy of a failed node's key to its new owner: any other node, evenly; the back-up if there is none.
+    /// Chooses the sender of a failed node's key: uniformly among the nodes other than the receiver, or the backup if
+    /// there are none.
     fn holder_of_copy(&self, hash: u64, to: usize) -> usize {
         let n_others = self.after.len() as u64 - 1;
         if n_others == 0 {
@@ -134,7 +135,7 @@ impl Tally {
         }
     }
 
-    /// The pairs with most keys, and how many pairs there are.
+    /// Returns the largest flows and the total number of flows.
     fn top_flows(&self) -> (Vec<Flow>, u32) {
         let (mut top, mut n_flows): (Vec<Flow>, u32) = (Vec::with_capacity(FLOWS_MAX + 1), 0);
         for (pair, &n_keys) in self.flows.iter().enumerate().filter(|(_, n_keys)| **n_keys > 0) {
@@ -150,7 +151,8 @@ impl Tally {
         (top, n_flows)
     }
 
-    /// The sum of what each node has above its fair share of all keys after, rounded up.
+    /// Returns the minimum number of keys to move: the sum of each node's excess over its new fair share, which is
+    /// rounded up.
     fn n_moved_min(&self) -> u32 {
         let total: u64 = self.n_after.iter().map(|n| u64::from(*n)).sum();
         let weights: u64 = self.after.iter().map(|at| u64::from(self.nodes[*at].weight)).sum();

@@ -1,4 +1,4 @@
-//! Runs beside their closed forms, and what holds for all of them.
+//! Tests of the routing simulation against its closed forms and invariants.
 
 use proptest::prelude::*;
 
@@ -22,7 +22,8 @@ fn a_calm_cluster_costs_what_the_closed_form_says() {
 
 #[test]
 fn a_stale_table_is_wrong_as_often_as_the_closed_form_says() {
-    // Fifteen reads, so that the moves' two minutes hold several periods; hundred nodes, so that few shards come back.
+    // Short refresh intervals, so that the two minutes of moves span several; a hundred nodes, so that few shards move
+    // back.
     for (refresh_s, n_shards, percent_milli) in [(20, 100, 9_365), (20, 1_000, 992), (10, 10, 36_788)] {
         let settings = Routing {
             n_nodes: 100,

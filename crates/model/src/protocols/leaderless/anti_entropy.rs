@@ -1,8 +1,8 @@
-//! What goes on without a client: hints are handed over, and replicas compare themselves with one another.
+//! Background repair: hinted handoff and anti-entropy.
 //!
-//! Anti-entropy: every so often a replica sends a digest of each of its keys to another one, chosen by its own luck.
-//! That one sends what it holds under the keys that differ, and gets back what it lacks. (Dynamo compares Merkle trees,
-//! which find the few differing keys among millions without sending all digests; with a handful of keys a list does.)
+//! For anti-entropy, a replica periodically sends a digest of each key to a random peer. The peer replies with its
+//! versions of the keys that differ, and is sent what it lacks. Dynamo compares Merkle trees, which find a few
+//! differing keys among millions without sending every digest; for a handful of keys a list is enough.
 
 use super::{Hint, Leaderless, Message, Note, Replica, Timer};
 use crate::ids::Word;
@@ -17,13 +17,13 @@ impl Leaderless {
             out.background(self.hint_after, Timer::HandOff);
         }
         if let Some(period) = self.anti_entropy.filter(|_| self.is_preferred(replica.id) && self.n > 1) {
-            // Not all at once.
+            // Jitter the first exchange, so that replicas are not synchronised.
             let start = Tick(period.0 / 2 + out.draw(period.0));
             out.background(start, Timer::Compare);
         }
     }
 
-    /// Offers each hint to its owner.
+    /// Sends each hint to its owner.
     pub(super) fn hand_off(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         for hint in &replica.hints {
             let versions = hint.versions.clone();
@@ -39,7 +39,7 @@ impl Leaderless {
         }
     }
 
-    /// What a stand-in can say about a key.
+    /// Returns the merged versions in this replica's hints for a key.
     pub(super) fn hinted(&self, replica: &Replica, key: Word) -> Versions {
         let mut all = Versions::from([]);
         for hint in replica.hints.iter().filter(|hint| hint.key == key) {
@@ -72,7 +72,7 @@ impl Leaderless {
         }
     }
 
-    /// Takes what the other one holds, and sends back what that lacks.
+    /// Merges the peer's versions and sends back any that it lacks.
     pub(super) fn on_sync(
         &self,
         replica: &mut Replica,
@@ -90,7 +90,7 @@ impl Leaderless {
 }
 
 impl Replica {
-    /// Keeps a write for another replica.
+    /// Stores a hint for `owner`.
     pub(super) fn keep(&mut self, owner: u8, key: Word, versions: Versions) {
         self.n_hints += 1;
         self.hints.push(Hint { number: self.n_hints, owner, key, versions });

@@ -1,10 +1,10 @@
-//! Coordinating one operation: ask all, answer at enough.
+//! The coordinator: sends an operation to all replicas and responds on reaching a quorum.
 //!
-//! A read fetches; a write stores; an addition or a withdrawal fetches, applies itself to what came and stores the
-//! result, which is no transaction: two at once may both start from the same value. A read with write-back stores what
-//! it is going to answer wherever it is missing, and answers when `W` replicas hold it.
+//! A read fetches and a write stores. An add or withdrawal fetches, applies itself and stores the result. That
+//! read-modify-write is not atomic: two concurrent ones may start from the same value. A read with write-back stores
+//! its result on the replicas that lack it, and responds once `W` replicas have it.
 //!
-//! After the answer the coordinator still listens until the time-out, for read repair.
+//! After responding, the coordinator keeps collecting replies for read repair until its timeout.
 
 use super::{Conflicts, Leaderless, Message, Note, Repair, Replica, Timer, seen};
 use crate::history::{Command, Outcome, Seen, Value};
@@ -13,21 +13,21 @@ use crate::protocol::{Answer, Origin, Outbox, Request};
 use crate::protocols::versions::{self, Version, Versions};
 use crate::version::{Dot, Stamp, VersionVector};
 
-/// An operation that this replica coordinates.
+/// The coordinator's state for one operation.
 #[derive(Clone, Debug)]
 pub struct Task {
     request: Request,
     phase: Phase,
     is_answered: bool,
-    /// What the fetches brought.
+    /// The merged versions from all replies.
     fetched: Versions,
-    /// Who answered a fetch and with what: a bit by replica, and its versions at the time.
+    /// Each replica that replied to the fetch, with the versions it returned.
     replies: Vec<(u8, Versions)>,
-    /// Who holds what is stored: a bit for each replica, or for each replica that is stood in for.
+    /// Bitmask of the preference-list replicas that have acknowledged the store, directly or through a fallback.
     acks: u32,
-    /// The same with a bit for whoever stands in.
+    /// Bitmask of the replicas that actually store it, including fallbacks.
     holders: u32,
-    /// What is stored.
+    /// The versions being stored.
     stored: Versions,
     outcome: Outcome,
     context: VersionVector,
@@ -115,7 +115,7 @@ impl Leaderless {
                 }
             };
         }
-        // Where siblings cannot be merged, the first one counts: the application has to choose, and this one does.
+        // Siblings that cannot be merged leave the choice to the application. This one takes the first.
         match task.request.action.apply(seen.first().map(|seen| &seen.value)) {
             Some(value) => {
                 let is_merged = |other: &&Seen| other.value == seen[0].value && self.conflicts == Conflicts::Merge;
@@ -132,7 +132,7 @@ impl Leaderless {
         }
     }
 
-    /// Stores what is going to be answered wherever it is missing.
+    /// Writes the read's result back to the replicas that lack it.
     fn write_back(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Self>) {
         let Some(task) = replica.task(op) else { return };
         let key = task.request.key;
@@ -155,8 +155,8 @@ impl Leaderless {
         }
     }
 
-    /// Makes a version of the value and stores it everywhere. `built_on` are the writes that the value comes from, if
-    /// it does not replace whatever there is.
+    /// Creates a version and sends it to all replicas. For a read-modify-write, `built_on` lists the writes that the
+    /// value derives from.
     fn store_value(
         &self,
         replica: &mut Replica,
@@ -176,7 +176,7 @@ impl Leaderless {
         task.phase = Phase::Storing;
         let held = replica.versions(key);
         replica.absorb(key, &[version], self.conflicts, out);
-        // The whole set travels, siblings included.
+        // Replicate the whole set, including siblings.
         let versions = replica.versions(key);
         let replaced = || held.iter().filter(|old| !versions.contains(old)).map(|old| old.op).collect();
         replica.origins.push(Origin::on(op, built_on.unwrap_or_else(replaced)));
@@ -194,7 +194,7 @@ impl Leaderless {
         }
     }
 
-    /// A replica (`owner`), or somebody who stands in for it (`holder`), holds what is stored.
+    /// Records an acknowledgement for `owner`, sent by `holder`: the owner itself or its fallback.
     pub(super) fn on_ack(&self, replica: &mut Replica, op: OpId, owner: u8, holder: u8, out: &mut Outbox<Self>) {
         let Some(task) = replica.task(op) else { return };
         task.acks |= 1 << owner;
@@ -225,9 +225,9 @@ impl Leaderless {
         }
     }
 
-    /// Sends what they miss to those who answered a read with something older.
+    /// Sends the newest versions to the replicas that returned stale ones.
     fn repair_late(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Self>) {
-        // A write-back has sent it to them already.
+        // A write-back has already updated them.
         if self.repair != Repair::Async {
             return;
         }
@@ -250,7 +250,7 @@ impl Leaderless {
         }
     }
 
-    /// Ends an operation whose time is over: too few have answered, unless it is answered already.
+    /// Handles the quorum timeout: fails the operation unless it has already been answered.
     pub(super) fn give_up(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Self>) {
         let Some(at) = replica.tasks.iter().position(|task| task.request.op == op) else { return };
         let mut task = replica.tasks.remove(at);
@@ -275,7 +275,7 @@ impl Leaderless {
         answer(&mut task, out);
     }
 
-    /// Asks others to stand in for those who have not answered in time.
+    /// Contacts fallback replicas for those that have not replied in time (sloppy quorum).
     pub(super) fn ask_stand_ins(&self, replica: &mut Replica, op: OpId, out: &mut Outbox<Self>) {
         let me = replica.id;
         let Some(task) = replica.task(op) else { return };
@@ -311,8 +311,9 @@ impl Leaderless {
         }
     }
 
-    /// Who keeps the `i`-th missing replica's write: the spares in turn, beginning with the coordinator if it is one.
-    /// Without spares the coordinator keeps it, which counts for no quorum.
+    /// Returns the fallback for the `i`-th missing replica: the spares in turn, starting with the coordinator if it is
+    /// one. Without spares, returns `None`; the coordinator then stores the hint, which does not count towards the
+    /// quorum.
     fn stand_in(&self, me: u8, i: u8) -> Option<u8> {
         let first = if self.is_preferred(me) { 0 } else { me - self.n };
         (self.spares > 0).then(|| self.n + (first + i) % self.spares)
@@ -320,11 +321,11 @@ impl Leaderless {
 }
 
 impl Task {
-    /// The value that it stores for its client, if it writes and has come so far.
+    /// Returns the value that this operation writes, if it is a write and has reached the store phase.
     fn written(&self) -> Option<Value> {
         let own = self.stored.iter().find(|version| version.op == self.request.op);
         let lost = || match &self.request.action {
-            // The coordinator itself held something stamped later.
+            // The coordinator already stored a version with a later timestamp.
             Command::Write(value) if self.phase != Phase::Fetching => Some(value.clone()),
             _ => None,
         };
@@ -338,7 +339,7 @@ impl Replica {
     }
 }
 
-/// Answers the client, once.
+/// Responds to the client, at most once.
 fn answer(task: &mut Task, out: &mut Outbox<Leaderless>) {
     if !task.is_answered {
         task.is_answered = true;
@@ -347,7 +348,7 @@ fn answer(task: &mut Task, out: &mut Outbox<Leaderless>) {
     }
 }
 
-/// Whether two sets hold the same writes.
+/// Returns whether two version sets contain the same writes.
 fn is_same(left: &[Version], right: &[Version]) -> bool {
     left.len() == right.len() && left.iter().zip(right).all(|(left, right)| left.dot == right.dot)
 }

@@ -1,4 +1,4 @@
-//! What replicas send each other and what they note: the words of the trace.
+//! Messages and log notes of leaderless replication.
 
 use std::fmt;
 use std::rc::Rc;
@@ -7,7 +7,7 @@ use crate::history::Value;
 use crate::ids::{OpId, Word};
 use crate::protocols::versions::{Values, Versions};
 
-/// What replicas send each other.
+/// A message between replicas.
 #[derive(Clone, Debug)]
 pub enum Message {
     /// A write, or a read's write-back.
@@ -29,12 +29,12 @@ pub enum Message {
         key: Word,
         versions: Versions,
     },
-    /// What a replica missed, from a read's coordinator or from anti-entropy.
+    /// Versions that the receiver lacks, from read repair or anti-entropy.
     Repair {
         key: Word,
         versions: Versions,
     },
-    /// A write for somebody who does not answer.
+    /// Hinted write: asks a fallback to store it for `owner`.
     Keep {
         task: OpId,
         owner: u8,
@@ -46,7 +46,7 @@ pub enum Message {
         owner: u8,
         key: Word,
     },
-    /// What was kept, to whom it belongs.
+    /// Hinted handoff: delivers a hint to its owner.
     HandOff {
         hint: u16,
         key: Word,
@@ -56,18 +56,18 @@ pub enum Message {
         hint: u16,
         key: Word,
     },
-    /// A short name of what is held under each key.
+    /// Anti-entropy: a hash of the versions under each key.
     Digest {
         keys: Rc<[(Word, u64)]>,
     },
-    /// What is held under a key whose digest differed.
+    /// Anti-entropy: the versions of a key whose digest differed.
     Sync {
         key: Word,
         versions: Versions,
     },
 }
 
-/// What a replica decided.
+/// A replica's decision, for the event log.
 #[derive(Clone, Debug)]
 pub enum Note {
     WriteReached {
@@ -91,7 +91,7 @@ pub enum Note {
         n_answers: u8,
         r: u8,
     },
-    /// A value whose stamp is earlier than that of one that has not seen it.
+    /// Last-write-wins dropped a value in favour of a concurrent one with a later timestamp.
     Drops {
         key: Word,
         kept: Value,
@@ -105,7 +105,7 @@ pub enum Note {
         key: Word,
         values: Versions,
     },
-    /// What a read answers is where it has to be.
+    /// A read's write-back has reached its quorum.
     IsHeld {
         key: Word,
         values: Versions,

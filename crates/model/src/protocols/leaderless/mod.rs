@@ -1,19 +1,19 @@
-//! Leaderless replication as in Dynamo: a write succeeds once `W` of `N` replicas hold it, a read once `R` have
-//! answered (DeCandia et al., "Dynamo: Amazon's highly available key-value store", SOSP 2007).
+//! Dynamo-style leaderless replication with read and write quorums (DeCandia et al., "Dynamo: Amazon's highly available
+//! key-value store", SOSP 2007). A write succeeds once `W` of `N` replicas store it, and a read once `R` have replied.
 //!
-//! The replica that a client contacts coordinates, whichever it is: it sends to all `N` replicas of the preference
-//! list, itself included, and answers at the `W`-th `Stored` or the `R`-th `Fetched`. A write that reaches too few
-//! fails, and is not rolled back: it stays where it arrived. [`coordinate`] tells this.
+//! Whichever replica a client contacts is the coordinator. It sends to all `N` replicas of the preference list,
+//! including itself, and responds on the `W`-th `Stored` or the `R`-th `Fetched`. A write that misses its quorum fails
+//! but is not rolled back. See `coordinate.rs`.
 //!
-//! Replicas that missed a write catch up in three ways, each of which can be switched off: read repair (by the
-//! coordinator of a read, afterwards or *before* it answers), hinted handoff (a stand-in keeps the write until the
-//! replica is back; with spare replicas this makes the quorum *sloppy*) and anti-entropy ([`background`]).
+//! Replicas that missed a write catch up in three optional ways: read repair (by a read's coordinator, after or
+//! *before* it responds), hinted handoff (a fallback replica stores the write until its owner is back; with spare
+//! replicas this makes the quorum *sloppy*) and anti-entropy (`anti_entropy.rs`).
 //!
-//! Two values that do not replace each other: the one with the later stamp wins, or both stay as siblings until a
-//! client that has read both writes again ([`versions`](super::versions)).
+//! Concurrent writes are resolved by last-write-wins, or kept as siblings until a client that has read both writes
+//! again ([`versions`](super::versions)).
 //!
-//! Left out: rings and membership (all keys have the same preference list), Merkle trees (digests are compared key by
-//! key), failure detectors (a replica is taken for down when it does not answer in time), and deletions.
+//! Not modelled: the hash ring and membership (all keys share one preference list), Merkle trees (digests are compared
+//! key by key), failure detectors (a replica counts as down when it times out) and deletion.
 
 mod anti_entropy;
 mod coordinate;
@@ -30,57 +30,57 @@ use crate::maths::latency::Leg;
 use crate::protocol::{Holding, Origin, Outbox, Protocol, Request};
 use crate::tick::Tick;
 
-/// The protocol's configuration.
+/// Configuration of leaderless replication.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Leaderless {
-    /// Replicas that hold every key, 1 to 9: `r0` to `r(N−1)`, the preference list.
+    /// Replication factor N, 1 to 9. The preference list is `r0` to `r(N−1)`.
     pub n: u8,
-    /// Further replicas, which only stand in for others.
+    /// Extra replicas that store only hints, for a sloppy quorum.
     pub spares: u8,
-    /// Answers that a read waits for, 1 to `n`.
+    /// Read quorum R, 1 to `n`.
     pub r: u8,
-    /// Answers that a write waits for, 1 to `n`.
+    /// Write quorum W, 1 to `n`.
     pub w: u8,
     pub repair: Repair,
-    /// Whether a replica that does not answer in time is stood in for.
+    /// Whether hinted handoff is enabled.
     pub has_hints: bool,
-    /// How often a replica compares itself with another one.
+    /// Interval between a replica's anti-entropy exchanges; `None` disables them.
     pub anti_entropy: Option<Tick>,
     pub conflicts: Conflicts,
-    /// How long the coordinator waits for enough answers.
+    /// How long the coordinator waits for a quorum.
     pub timeout: Tick,
-    /// How long the coordinator waits before it asks a stand-in, and how often a stand-in tries to hand over.
+    /// How long the coordinator waits before using a fallback replica. Also the interval between handoff attempts.
     pub hint_after: Tick,
 }
 
-/// What the coordinator of a read does about replicas that answered with something older.
+/// Read repair: how a read's coordinator treats replicas that returned stale values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Repair {
-    /// Nothing.
+    /// No read repair.
     Off,
-    /// Sends them what they miss, after it has answered.
+    /// Sends them the newest versions after responding.
     Async,
-    /// Answers only when `W` replicas hold what it answers (Attiya, Bar-Noy and Dolev 1995).
+    /// Responds only once `W` replicas store the result (ABD: Attiya, Bar-Noy and Dolev 1995).
     WriteBack,
 }
 
-/// A replica. What it coordinates is lost in a crash, the rest is durable.
+/// A replica's state. Operations that it is coordinating are volatile; the rest is durable.
 #[derive(Clone, Debug)]
 pub struct Replica {
     id: u8,
     data: Vec<(Word, Versions)>,
     hints: Vec<Hint>,
-    /// How many writes it has coordinated.
+    /// Number of writes coordinated, which is the counter of its dots.
     n_writes: u16,
     n_hints: u16,
     tasks: Vec<Task>,
-    /// For the checks: what each write was made from that it has coordinated.
+    /// Provenance of the writes that it coordinated, for the checks.
     origins: Vec<Origin>,
 }
 
-/// A write that is kept for another replica.
+/// A hinted write, stored on behalf of its owner.
 #[derive(Clone, Debug)]
 struct Hint {
     number: u16,
@@ -89,21 +89,21 @@ struct Hint {
     versions: Versions,
 }
 
-/// What a timer is for.
+/// A timer of leaderless replication.
 #[derive(Clone, Copy, Debug)]
 pub enum Timer {
-    /// The coordinator's time for the operation is over.
+    /// The coordinator's quorum timeout.
     GiveUp(OpId),
-    /// Time to ask stand-ins.
+    /// Sloppy quorum: time to contact fallback replicas.
     StandIns(OpId),
-    /// Time to hand hints over.
+    /// Time to attempt hinted handoff.
     HandOff,
-    /// Time to compare with another replica.
+    /// Anti-entropy: time for the next exchange.
     Compare,
 }
 
 impl Leaderless {
-    /// `N` replicas with these quorums, and nothing that repairs.
+    /// Creates `n` replicas with these quorums and no repair mechanisms.
     pub fn new(n: u8, r: u8, w: u8) -> Leaderless {
         Leaderless {
             n,
@@ -119,7 +119,7 @@ impl Leaderless {
         }
     }
 
-    /// All replicas, the spare ones included.
+    /// Returns the number of replicas, including spares.
     pub fn n_replicas(&self) -> u8 {
         self.n + self.spares
     }
@@ -130,7 +130,7 @@ impl Leaderless {
 }
 
 impl Replica {
-    /// The newest version that it holds under a key.
+    /// Returns the stored version with the latest timestamp.
     pub fn newest(&self, key: Word) -> Option<&Version> {
         let (_, versions) = self.data.iter().find(|(known, _)| *known == key)?;
         versions.iter().max_by_key(|version| version.stamp)
@@ -141,7 +141,7 @@ impl Replica {
         held.map_or_else(versions::none, |(_, versions)| versions.clone())
     }
 
-    /// Takes in versions, and notes what is dropped; whether anything is new.
+    /// Merges versions and logs any that last-write-wins drops. Returns whether anything changed.
     fn absorb(&mut self, key: Word, new: &[Version], conflicts: Conflicts, out: &mut Outbox<Leaderless>) -> bool {
         self.take_in(key, new, conflicts, &mut |kept, dropped| {
             out.note(Note::Drops { key, kept: kept.value.clone(), dropped: dropped.value.clone() });
@@ -269,8 +269,8 @@ impl Protocol for Leaderless {
         replica.origins.clone()
     }
 
-    /// With fewer replicas than a read or a write needs, nobody is answered. Then all comes back that is left once the
-    /// replicas have compared what they hold.
+    /// With too few live replicas for either quorum, no request succeeds. What returns with the crashed replicas is
+    /// then the result of merging all replicas' data.
     fn awaited(&self, replicas: &[(Replica, bool)]) -> Vec<Holding> {
         let n_up = replicas.iter().take(self.n.into()).filter(|(_, is_up)| *is_up).count();
         if n_up >= usize::from(self.r.min(self.w)) {
@@ -287,7 +287,7 @@ impl Protocol for Leaderless {
     }
 }
 
-/// What a client sees of these versions.
+/// Returns the values that a client reads from these versions.
 fn seen(versions: &[Version], conflicts: Conflicts) -> Vec<Seen> {
     versions::seen(versions, (conflicts == Conflicts::Merge).then(|| versions::merged(versions)).flatten())
 }

@@ -1,8 +1,8 @@
-//! Telling: news goes to a few nodes at a time, drawn at random, and along with every question and answer. Each node
-//! tells it some times and then stops.
+//! SWIM dissemination and suspicion. Membership updates are gossiped to a few random nodes per interval and piggybacked
+//! on every ping and ack. Each node retransmits an update a limited number of times.
 //!
-//! Of two pieces of news about a node, the one with the higher incarnation wins. Only the node itself can raise that.
-//! With the same incarnation, dead beats suspected, and suspected beats alive.
+//! Of two updates about a node, the one with the higher incarnation wins, and only that node can increment it. At equal
+//! incarnations, dead overrides suspect and suspect overrides alive.
 
 use std::rc::Rc;
 
@@ -12,20 +12,20 @@ use crate::maths::membership::suspicion;
 use crate::protocol::Outbox;
 use crate::tick::Tick;
 
-/// News that is still told.
+/// An update in the retransmit queue.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Rumour {
     news: News,
     n_told: u32,
 }
 
-/// News is told this often, for each digit of the number of nodes.
+/// Retransmit multiplier: an update is sent this many times per decimal digit of the cluster size.
 const TOLD_A_DIGIT: u32 = 4;
-/// How long those are told, too, who are taken for dead: if they are not, they can object.
+/// How long nodes that were declared dead still receive gossip, so that they can refute it.
 const TO_THE_DEAD: Tick = Tick(30 * Tick::SECOND.0);
 
 impl Membership {
-    /// Takes in what another node says, or what this one has found out.
+    /// Applies a membership update, whether received or generated locally.
     pub(super) fn hear(&self, replica: &mut Replica, swim: &Swim, news: News, out: &mut Outbox<Self>) {
         let News { about, state, incarnation, from } = news;
         if about == replica.id {
@@ -52,7 +52,7 @@ impl Membership {
         }
     }
 
-    /// One more node suspects it: if it counts, the suspicion ends earlier.
+    /// Records an independent confirmation of a suspicion, which shortens its timeout.
     fn confirm(&self, replica: &mut Replica, swim: &Swim, news: News, out: &mut Outbox<Self>) {
         let member = &mut replica.members[usize::from(news.about)];
         let is_known = member.accusers >> news.from & 1 == 1;
@@ -64,7 +64,7 @@ impl Membership {
         self.wait(replica, swim, news.about, out);
     }
 
-    /// Declares a suspect dead unless it objects in time.
+    /// Sets the timer that declares a suspect dead unless it refutes the suspicion first.
     fn wait(&self, replica: &Replica, swim: &Swim, about: u8, out: &mut Outbox<Self>) {
         let member = &replica.members[usize::from(about)];
         let n_confirmed = member.accusers.count_ones() as u8 - 1;
@@ -73,13 +73,14 @@ impl Membership {
         out.background(left, Timer::Verdict { about, alarm: member.alarm });
     }
 
-    /// How many must confirm a suspicion until it ends as early as it can; none where there are too few nodes.
+    /// Returns the number of confirmations that reduce the suspicion timeout to its minimum, or 0 if the cluster is too
+    /// small.
     fn n_wanted(&self, swim: &Swim) -> u8 {
         let n_wanted = swim.patience.saturating_sub(2);
         if self.n.saturating_sub(2) < n_wanted { 0 } else { n_wanted }
     }
 
-    /// The suspicion has lasted long enough, or no heartbeat has come.
+    /// Declares a node dead after a suspicion or heartbeat timeout.
     pub(super) fn declare_dead(&self, replica: &mut Replica, about: u8, out: &mut Outbox<Self>) {
         out.note(Note::Believes { about, state: State::Dead, source: None });
         let from = replica.id;
@@ -87,8 +88,8 @@ impl Membership {
         replica.spread(News { about, state: State::Dead, incarnation, from });
     }
 
-    /// Answers what is said about this node. Who brings up again what was answered already has missed the answer, so it
-    /// is told once more.
+    /// Refutes an update that calls this node suspect or dead. If the update is out of date, its sender missed the
+    /// earlier refutation, so that is broadcast again.
     fn object(&self, replica: &mut Replica, news: News, out: &mut Outbox<Self>) {
         if news.state == State::Alive {
             return;
@@ -105,7 +106,7 @@ impl Membership {
         replica.spread(News { about: id, state: State::Alive, incarnation, from: id });
     }
 
-    /// Tells a few nodes what is new.
+    /// Gossips the queued updates to a few random nodes.
     pub(super) fn tell_some(&self, replica: &mut Replica, swim: &Swim, out: &mut Outbox<Self>) {
         out.background(swim.gossip, Timer::Gossip);
         if replica.rumours.is_empty() {
@@ -124,8 +125,8 @@ impl Membership {
         }
     }
 
-    /// What is to go along with a question or an answer. A node that is not taken for alive hears of it, so that it can
-    /// object: in memberlist it learns that from the exchange of whole lists.
+    /// Returns the updates to piggyback on a ping or ack to `to`. A suspect or dead receiver is also told its status,
+    /// so that it can refute it. In memberlist it would learn that from full state synchronisation.
     pub(super) fn news_for(&self, replica: &mut Replica, to: u8) -> Rc<[News]> {
         let Member { state, incarnation, .. } = replica.members[usize::from(to)];
         let news = self.news(replica);
@@ -136,7 +137,7 @@ impl Membership {
         news.iter().copied().chain([own]).collect()
     }
 
-    /// What is to go along with the next message. What was told often enough is then forgotten.
+    /// Returns the updates to piggyback on the next message, and drops those that reach the retransmit limit.
     pub(super) fn news(&self, replica: &mut Replica) -> Rc<[News]> {
         let news = replica.rumours.iter().map(|rumour| rumour.news).collect();
         let n_told_max = TOLD_A_DIGIT * if self.n < 10 { 1 } else { 2 };
@@ -149,7 +150,7 @@ impl Membership {
 }
 
 impl Replica {
-    /// Begins to tell something, in the place of what was told about the same node.
+    /// Queues an update for broadcast, replacing any earlier update about the same node.
     fn spread(&mut self, news: News) {
         self.rumours.retain(|rumour| rumour.news.about != news.about);
         self.rumours.push(Rumour { news, n_told: 0 });

@@ -1,15 +1,16 @@
-//! Listening: everybody sends heartbeats to everybody, and each node judges by itself who is silent for too long.
+//! All-to-all heartbeat failure detection, with a fixed timeout or the φ accrual detector. Each node decides
+//! independently.
 
 use super::{Detector, Membership, Message, Note, Replica, State, Timer};
 use crate::maths::membership::silence;
 use crate::protocol::Outbox;
 use crate::tick::Tick;
 
-/// What a node has learned of another one's heartbeats.
+/// Statistics of one peer's heartbeat arrivals.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Watch {
     heard: Option<Tick>,
-    /// How many intervals there were, their sum and the sum of their squares, in milliseconds.
+    /// Number of intervals observed. `sum` and `squares` are their sum and sum of squares, in milliseconds.
     n: u64,
     sum: u64,
     squares: u64,
@@ -25,13 +26,13 @@ impl Watch {
 }
 
 impl Membership {
-    /// Sends this node's heartbeats.
+    /// Sends a heartbeat to every peer.
     pub(super) fn beat(&self, out: &mut Outbox<Self>) {
         out.background(self.interval, Timer::Beat);
         out.peers().for_each(|peer| out.send(peer, Message::Beat));
     }
 
-    /// The first heartbeat of each node may take an interval longer.
+    /// Starts monitoring every peer, allowing one extra interval for its first heartbeat.
     pub(super) fn begin_to_watch(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         for peer in out.peers() {
             replica.members[usize::from(peer)].watch.learn(self.interval);
@@ -47,14 +48,14 @@ impl Membership {
         let clock = out.clock;
         let watch = &mut replica.believe(from, State::Alive, clock).watch;
         let heard = watch.heard.replace(clock);
-        // An outage is no interval to learn from.
+        // An outage must not skew the interval statistics.
         if let Some(heard) = heard.filter(|_| was == State::Alive) {
             watch.learn(Tick(clock.0.saturating_sub(heard.0)));
         }
         self.listen(replica, from, Tick::ZERO, out);
     }
 
-    /// Takes a node for dead unless it is heard in time.
+    /// Sets the timer that declares a node dead unless another heartbeat arrives first.
     fn listen(&self, replica: &Replica, about: u8, more: Tick, out: &mut Outbox<Self>) {
         let member = &replica.members[usize::from(about)];
         let Watch { n, sum, squares, .. } = member.watch;

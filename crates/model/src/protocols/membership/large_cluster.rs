@@ -1,10 +1,11 @@
-//! The crash of one node among up to a thousand, many times over: more nodes than the simulator has room for.
+//! A reduced SWIM model that measures the detection time of one crash among up to 1,000 nodes, over many trials.
 //!
-//! Only what concerns the crash is played: who asks the dead node when, and how the news spreads. The rules are as in
-//! [`gossip`](super::gossip). Left out: lost messages, and the news that questions and answers carry along.
+//! The full simulator is limited to 25 nodes. This model simulates only what concerns the crash: when each node probes
+//! the crashed one, and how the updates spread, by the rules in `gossip.rs`. Message loss and piggybacking are not
+//! modelled. The tests compare the two models at sizes that both support.
 //!
-//! Each crash is played twice, on the same luck. Servers that were started at different times gossip at different
-//! moments, so news can be passed on several times within one interval. Where all gossip at the same moments, it can't.
+//! Each crash is simulated twice with the same random numbers. With unsynchronised gossip timers, as for servers
+//! started at different times, an update can travel several hops in one interval. With synchronised timers it cannot.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -17,17 +18,17 @@ use crate::maths::membership::{shortest_suspicion, suspicion};
 use crate::prng::{Stream, stream};
 use crate::tick::Tick;
 
-/// The most nodes.
+/// Maximum cluster size.
 pub const NODES_MAX: u32 = 1_000;
-/// The most runs, and how many nodes all runs may have together.
+/// Maximum number of trials. `NODES_TOTAL_MAX` limits the sum of their cluster sizes.
 const RUNS_MAX: u32 = 100;
 const NODES_IN_ALL: u32 = 40_000;
-/// How long a message takes.
+/// Message latency in microseconds.
 const WAY: u64 = 1_000;
-/// The most nodes whose suspicion is counted, the first one included.
+/// Maximum number of suspecting nodes that are counted, including the first.
 const ACCUSERS_MAX: usize = 9;
 
-/// Crashes, one after the other, each in a run of its own.
+/// A [`Job`] that simulates independent crashes.
 pub struct Crashes {
     n: u32,
     swim: Swim,
@@ -35,19 +36,19 @@ pub struct Crashes {
     runs: Vec<Stages>,
 }
 
-/// How long after a crash the first node suspected it, the first declared it dead, and all knew; and when all knew if
-/// all gossip at the same moments.
+/// Times from a crash to the first suspicion, to the first declaration of death, until all nodes know, and until all
+/// know with synchronised gossip.
 pub type Stages = [Tick; 4];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Due {
-    /// The node has got no answer.
+    /// The node's probe of the crashed node has failed.
     Accuses,
-    /// It tells some others.
+    /// The node's gossip timer fires.
     Tells,
-    /// A suspicion may have lasted long enough.
+    /// The suspicion may have timed out.
     Verdict,
-    /// It hears that this node suspects the crashed one.
+    /// The node learns that this peer suspects the crashed node.
     HearsSuspicion(u16),
     HearsDeath,
 }
@@ -56,19 +57,19 @@ enum Due {
 struct Node {
     state: State,
     since: u64,
-    /// When the suspicion ends.
+    /// Time at which the suspicion times out.
     end: u64,
     accusers: [u16; ACCUSERS_MAX],
     n_accusers: usize,
-    /// What it tells at the moment.
+    /// The update that it is gossiping.
     rumour: Option<Due>,
     n_told: u32,
-    /// When it tells others, and when it asks, within their intervals.
+    /// Offsets of its gossip and probe timers within their intervals.
     tells: u64,
     asks: u64,
 }
 
-/// A crash under way.
+/// The state of one trial.
 struct CrashRun<'a> {
     of: &'a Crashes,
     nodes: Vec<Node>,
@@ -77,12 +78,12 @@ struct CrashRun<'a> {
     n_queued: u32,
     shortest: Tick,
     n_dead: usize,
-    /// The first three stages.
+    /// The first three [`DetectionTimes`].
     stages: [Tick; 3],
 }
 
 impl Crashes {
-    /// In a cluster of `n` nodes, taken as 3 to [`NODES_MAX`].
+    /// Creates the job for a cluster of `n` nodes, clamped to between 3 and [`NODES_MAX`].
     pub fn new(n: u32, swim: Swim, interval: Tick) -> Crashes {
         Crashes { n: n.clamp(3, NODES_MAX), swim, interval, runs: Vec::new() }
     }
@@ -96,7 +97,7 @@ impl Job for Crashes {
     type Output = Vec<Stages>;
 
     fn advance(&mut self, units: u32) -> Option<Vec<Stages>> {
-        // A run takes some dozen steps for each node.
+        // A trial takes a few dozen events per node.
         for _ in 0..(units / self.n / 16).max(1) {
             if self.runs.len() as u32 == self.n_runs() {
                 break;
@@ -137,7 +138,8 @@ impl CrashRun<'_> {
         run
     }
 
-    /// When a node asks the dead one: once in a round, and it is somewhere in its round at the crash.
+    /// Schedules a node's first probe of the crashed node. It probes each peer once per round, and is at a random point
+    /// in its round at the crash.
     fn ask_first(&mut self, node: usize) {
         let others = self.nodes.len() as u64;
         let (done, place) = (self.below(others), self.below(others));
@@ -161,7 +163,7 @@ impl CrashRun<'_> {
             match due {
                 Due::Accuses => {
                     self.suspect(node, node as u16, at);
-                    // Next time in the next round.
+                    // Probe again in the next round.
                     let others = self.nodes.len() as u64;
                     let wait = others / 2 + self.below(others);
                     if self.nodes[node].state != State::Dead {
@@ -224,7 +226,7 @@ impl CrashRun<'_> {
         }
     }
 
-    /// Begins to tell something, in the place of what it told before.
+    /// Starts gossiping an update in place of the previous one.
     fn spread(&mut self, at_node: usize, news: Due, at: u64) {
         let every = self.of.swim.gossip.0.max(1);
         let node = &mut self.nodes[at_node];
@@ -237,11 +239,11 @@ impl CrashRun<'_> {
     }
 
     fn tell(&mut self, at_node: usize, at: u64) {
-        // Four times for each digit of the number of nodes.
+        // The retransmit limit is four per decimal digit of the cluster size.
         let n_told_max = 4 * (self.of.n.ilog10() + 1);
         for _ in 0..self.of.swim.n_told {
             let Some(news) = self.nodes[at_node].rumour else { return };
-            // One draw in so many goes to the dead node: here to itself.
+            // Drawing the sender itself represents a message wasted on the crashed node.
             let receiver = self.below(self.nodes.len() as u64) as usize;
             if receiver != at_node {
                 self.expect(at + WAY, news, receiver);

@@ -1,58 +1,58 @@
-//! What nodes send each other and what they note: the words of the trace.
+//! Messages and log notes of the membership protocol.
 
 use std::fmt;
 use std::rc::Rc;
 
 use super::State;
 
-/// What nodes send each other. All but heartbeats carry news along.
+/// A message between nodes. All except heartbeats piggyback membership updates in `news`.
 #[derive(Clone, Debug)]
 pub enum Message {
-    /// Are you there? Each question of a node has a number.
+    /// A probe, with the sender's sequence number.
     Ping {
         number: u32,
         news: Rc<[News]>,
     },
-    /// Yes.
+    /// The reply to a `Ping`.
     Ack {
         number: u32,
         news: Rc<[News]>,
     },
-    /// I get no answer from that node: try it for me.
+    /// PingReq: asks the receiver to probe `about` on the sender's behalf.
     Try {
         number: u32,
         about: u8,
         news: Rc<[News]>,
     },
     Gossip(Rc<[News]>),
-    /// I am alive, to those who only listen.
+    /// Heartbeat, for the detectors other than SWIM.
     Beat,
 }
 
-/// Something that nodes tell each other about one of them.
+/// A gossiped update of one node's status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct News {
     pub about: u8,
     pub state: State,
-    /// Which sign of life of that node it is about. News of a later one wins.
+    /// The incarnation of `about` to which the update applies. A higher one wins.
     pub incarnation: u16,
-    /// Who has found it out.
+    /// The node that originated the update.
     pub from: u8,
 }
 
-/// What a node noticed or decided.
+/// A node's observation or decision, for the event log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Note {
-    /// It got no answer in time, and has others try.
+    /// Indirect probe: the direct probe timed out, so the helpers were asked.
     AsksHelpers { about: u8, helpers: Vec<u8> },
-    /// It believes something else than before. `source` is who found that out, unless it was the node itself.
+    /// State change in the node's view. `source` is the update's originator, or `None` for the node itself.
     Believes { about: u8, state: State, source: Option<u8> },
-    /// It hears that it is taken for suspect or dead, and says that it is alive.
+    /// Refutation: the node learnt that it is considered suspect or dead, and announces that it is alive.
     Objects { accuser: u8, incarnation: u16 },
 }
 
 impl Message {
-    /// The news in it.
+    /// Returns the piggybacked updates.
     pub fn news(&self) -> &[News] {
         match self {
             Message::Ping { news, .. } | Message::Ack { news, .. } | Message::Try { news, .. } => news,
@@ -62,7 +62,7 @@ impl Message {
     }
 }
 
-/// Of the news only what is sent for its own sake.
+/// Lists updates only for gossip messages, not where they are piggybacked.
 impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -1,20 +1,21 @@
-//! Who belongs to the cluster: nodes notice that one of them is silent, and tell each other.
+//! Cluster membership and failure detection: SWIM, fixed-timeout heartbeats and the φ accrual detector.
 //!
-//! Three detectors, of which a run has one:
+//! A run uses one of three detectors:
 //!
-//! - SWIM (Das, Gupta and Motivala 2002) with the rules and the defaults of HashiCorp's memberlist. In each interval a
-//!   node asks one other: are you there? If no answer comes, it has some helpers ask as well ([`probe`]). Then it
-//!   suspects the node, and the news spreads by gossip ([`gossip`]). A suspect that hears of it objects with a higher
-//!   number, its *incarnation*. Otherwise it is declared dead when the suspicion has lasted long enough.
-//! - Heartbeats from everybody to everybody, with one time-out ([`beats`]).
-//! - The same, where φ says how unusual a silence is.
+//! - SWIM (Das, Gupta and Motivala 2002), with the rules and defaults of HashiCorp's memberlist. In each interval a
+//! node
+//!   pings one other. Without an ack it requests indirect probes from a few helpers (`probe.rs`). It then suspects the
+//!   target and gossips the suspicion (`gossip.rs`). A suspect that hears of it refutes it with a higher *incarnation*
+//!   number. Otherwise it is declared dead when the suspicion times out.
+//! - All-to-all heartbeats with a fixed timeout (`heartbeat.rs`).
+//! - All-to-all heartbeats with the φ accrual detector, which measures how unlikely a silence is.
 //!
-//! [`Beliefs`] reads off a run who took whom for dead, when, and whether that was right.
+//! [`MembershipViews`] derives from a trace which node declared which dead, when, and whether it was right.
 //!
-//! **What is durable.** The incarnation. A node that comes back after a crash raises it and says that it is alive.
+//! **Durable state:** the incarnation number. A restarted node increments it and announces that it is alive.
 //!
-//! Left out: joining and leaving, the exchange of whole member lists, Lifeguard's doubts of a node about itself, the
-//! second try over TCP, and the limit on the size of a message.
+//! Not modelled: joining and leaving, full state synchronisation, Lifeguard's local health awareness, the TCP fallback
+//! probe and the message size limit.
 
 mod gossip;
 mod heartbeat;
@@ -37,51 +38,52 @@ use gossip::Rumour;
 use heartbeat::Watch;
 use probe::{Probe, Relay};
 
-/// The protocol's configuration.
+/// Configuration of the membership protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Membership {
-    /// Nodes, 2 to [`REPLICAS_MAX`](crate::ids::REPLICAS_MAX), all that the run has.
+    /// Number of nodes, 2 to [`REPLICAS_MAX`](crate::ids::REPLICAS_MAX). Must equal the run's number of replicas.
     pub n: u8,
     pub detector: Detector,
-    /// How often a node asks another one, or sends its heartbeats.
+    /// Probe or heartbeat interval.
     pub interval: Tick,
 }
 
-/// How nodes notice a silence.
+/// A failure detector.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Detector {
     Swim(Swim),
-    /// Everybody listens to everybody, and takes for dead who was silent for so long.
+    /// All-to-all heartbeats. A node is declared dead after this much silence.
     TimeOut(Tick),
-    /// The same, with the silence at which φ has this value.
+    /// All-to-all heartbeats. A node is declared dead when φ reaches this threshold.
     Accrual {
         phi: u8,
         intervals: Intervals,
     },
 }
 
-/// What SWIM is told.
+/// SWIM parameters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Swim {
-    /// How long an answer may take until the helpers are asked.
+    /// Probe timeout: how long to wait for an ack before probing indirectly.
     pub timeout: Tick,
+    /// Number of indirect probes.
     pub n_helpers: u8,
-    /// A suspicion lasts at least this many intervals, and longer in a cluster of more than ten nodes.
+    /// Suspicion multiplier: a suspicion lasts at least this many intervals, and longer with more than ten nodes.
     pub patience: u8,
-    /// How often a node that has news tells some others.
+    /// Gossip interval.
     pub gossip: Tick,
-    /// How many it tells each time.
+    /// Gossip fan-out: the number of nodes contacted per interval.
     pub n_told: u8,
 }
 
 impl Default for Swim {
-    /// What memberlist does in a local network.
+    /// Returns memberlist's LAN defaults.
     fn default() -> Swim {
         Swim { timeout: Tick(500_000), n_helpers: 3, patience: 4, gossip: Tick(200_000), n_told: 3 }
     }
 }
 
-/// What a node believes of another one.
+/// A node's status in another node's membership view.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum State {
     #[default]
@@ -90,68 +92,69 @@ pub enum State {
     Dead,
 }
 
-/// A node.
+/// A node's state.
 #[derive(Clone, Debug)]
 pub struct Replica {
     id: u8,
-    /// Durable: the number of its last sign of life.
+    /// Durable: its incarnation number.
     incarnation: u16,
     /// Durable: whether it has been up before.
     has_started: bool,
     members: Vec<Member>,
-    /// Whom it has still to ask before it begins anew, the last one first.
+    /// The remaining probe targets of this round, last first.
     order: Vec<u8>,
     probe: Option<Probe>,
     n_probes: u32,
     relays: Vec<Relay>,
     rumours: Vec<Rumour>,
-    /// How unusual a silence may be, for the accrual detector.
+    /// The accrual detector's threshold, precomputed from φ.
     surprise: u64,
 }
 
-/// What a node knows of another one.
+/// One entry of a node's membership view.
 #[derive(Clone, Copy, Debug, Default)]
 struct Member {
     state: State,
     incarnation: u16,
-    /// A bit for each node that is known to suspect it.
+    /// Bitmask of the nodes known to suspect this member.
     accusers: u32,
-    /// When the state changed, by the node's own clock.
+    /// Local time of the last state change.
     since: Tick,
-    /// Changes with the state, and with each heartbeat: an older timer means nothing.
+    /// Incremented on each state change and heartbeat, which invalidates older timers.
     alarm: u32,
     watch: Watch,
 }
 
-/// What a timer is for.
+/// A timer of the membership protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// The next node is to be asked.
+    /// Time to probe the next node.
     Probe,
-    /// The answer to the question with that number is late.
+    /// Probe timeout for the ping with this sequence number.
     Late(u32),
-    /// Some others are to be told the news.
+    /// Time to gossip.
     Gossip,
-    /// A suspicion has lasted long enough, or a heartbeat is missing.
+    /// Suspicion or heartbeat timeout for the node `about`. It is ignored if `alarm` is no longer that member's timer
+    /// epoch.
     Verdict { about: u8, alarm: u32 },
-    /// The next heartbeats are due.
+    /// Time to send heartbeats.
     Beat,
 }
 
 impl Membership {
-    /// `n` nodes with memberlist's defaults.
+    /// Creates `n` SWIM nodes with memberlist's defaults.
     pub fn new(n: u8) -> Membership {
         Membership { n, detector: Detector::Swim(Swim::default()), interval: Tick::SECOND }
     }
 
-    /// How long a suspicion lasts at least.
+    /// Returns the minimum suspicion timeout.
     fn shortest(&self, swim: &Swim) -> Tick {
         shortest_suspicion(swim.patience, self.n.into(), self.interval)
     }
 }
 
 impl Replica {
-    /// Forgets what it knows of the others.
+    /// Discards the volatile state.
     fn forget(&mut self) {
         self.members.fill(Member::default());
         self.order.clear();
@@ -160,7 +163,7 @@ impl Replica {
         self.probe = None;
     }
 
-    /// Changes what it believes of a node; timers for the old state mean nothing any more.
+    /// Sets a member's state and invalidates its timers.
     fn believe(&mut self, about: u8, state: State, clock: Tick) -> &mut Member {
         let member = &mut self.members[usize::from(about)];
         (member.state, member.since, member.accusers) = (state, clock, 0);
@@ -193,7 +196,7 @@ impl Protocol for Membership {
         }
     }
 
-    /// Nodes begin at different times, so that they do not ask all at once.
+    /// Starts the timers at random offsets, so that nodes do not all probe at once.
     fn on_start(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let first = Tick(out.draw(self.interval.0));
         let Detector::Swim(swim) = self.detector else {
@@ -209,7 +212,7 @@ impl Protocol for Membership {
         }
     }
 
-    /// No client asks anything of these nodes.
+    /// Does nothing: membership nodes have no clients.
     fn on_request(&self, _: &mut Replica, _: &Request, _: &mut Outbox<Self>) {}
 
     fn on_message(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Self>) {
@@ -254,7 +257,7 @@ impl Protocol for Membership {
         }
     }
 
-    /// These nodes hold no data: it says whom a node takes for something else than alive.
+    /// Returns the members that the node considers suspect or dead, since these nodes store no data.
     fn holdings(&self, replica: &Replica) -> Vec<Holding> {
         let held = |(about, member): (usize, &Member)| {
             let key = format!("r{about}").parse().ok()?;

@@ -1,11 +1,13 @@
-//! Asking: one other node in each interval, in an order that is drawn anew each time round. So each node is asked by
-//! each other one at least once in two rounds, and nobody is forgotten for long.
+//! SWIM failure detection: direct and indirect probes.
+//!
+//! A node probes one peer per interval, in round-robin order reshuffled for each round. Every node therefore probes
+//! every other at least once in two rounds, which bounds the detection time.
 
 use super::{Membership, Message, News, Note, Replica, State, Swim, Timer};
 use crate::protocol::Outbox;
 use crate::tick::Tick;
 
-/// A question that a node has asked.
+/// An outstanding probe.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Probe {
     target: u8,
@@ -13,19 +15,19 @@ pub(super) struct Probe {
     is_answered: bool,
 }
 
-/// A question that it has asked for another node.
+/// An indirect probe made on behalf of another node.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Relay {
-    /// Its own number, and that of the node which wants to know.
+    /// This node's sequence number for the ping. `requester_seq` is the requester's.
     number: u32,
     asked_as: u32,
     asker: u8,
-    /// Until when an answer is passed on, by its own clock.
+    /// Local time until which an ack is forwarded.
     until: Tick,
 }
 
 impl Membership {
-    /// Ends the last question and asks the next node. Who has not answered by now is suspected.
+    /// Suspects the previous target if it has not acknowledged, and probes the next one.
     pub(super) fn ask_next(&self, replica: &mut Replica, swim: &Swim, out: &mut Outbox<Self>) {
         out.background(self.interval, Timer::Probe);
         replica.relays.retain(|relay| relay.until > out.clock);
@@ -44,7 +46,7 @@ impl Membership {
         }
     }
 
-    /// The next node that is not taken for dead, if there is any.
+    /// Returns the next node that is not considered dead, if any.
     fn next_target(&self, replica: &mut Replica, out: &mut Outbox<Self>) -> Option<u8> {
         for _ in 0..2 {
             while let Some(next) = replica.order.pop() {
@@ -69,7 +71,7 @@ impl Membership {
         }
     }
 
-    /// Has some others ask too, in case a message was lost.
+    /// Requests indirect probes from a few helpers, in case a message was lost.
     pub(super) fn ask_helpers(&self, replica: &mut Replica, swim: &Swim, number: u32, out: &mut Outbox<Self>) {
         let late = replica.probe.filter(|probe| probe.number == number && !probe.is_answered);
         let Some(Probe { target: about, .. }) = late else { return };
@@ -85,7 +87,7 @@ impl Membership {
         out.note(Note::AsksHelpers { about, helpers });
     }
 
-    /// Asks for another node.
+    /// Probes `about` on behalf of another node.
     pub(super) fn relay(&self, replica: &mut Replica, asker: u8, (asked_as, about): (u32, u8), out: &mut Outbox<Self>) {
         let number = replica.next_number();
         replica.relays.push(Relay { number, asked_as, asker, until: out.clock + self.interval });
@@ -101,7 +103,7 @@ impl Replica {
     }
 }
 
-/// Up to `n` of these, in an order of chance.
+/// Returns up to `n` of the nodes in random order (a partial Fisher–Yates shuffle).
 pub(super) fn drawn(mut from: Vec<u8>, n: usize, out: &mut Outbox<Membership>) -> Vec<u8> {
     let n = n.min(from.len());
     for at in 0..n {

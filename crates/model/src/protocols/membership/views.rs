@@ -1,64 +1,64 @@
-//! Who took whom for dead in a run, and whether that was right.
+//! Membership views over time, derived from a trace, with detection times and false positives.
 //!
-//! A detector should be *complete*, so that every crash is noticed by all who live, and *accurate*, so that nobody who
-//! lives is taken for dead (Chandra and Toueg 1996). The notes of the nodes say what they believe, the steps say who is
-//! up.
+//! A failure detector should be *complete* (every live node eventually detects every crash) and *accurate* (no live
+//! node is declared dead); see Chandra and Toueg 1996. The nodes' notes give their views, and the scenario's steps give
+//! the ground truth.
 
 use super::{Membership, Note, State};
 use crate::scenario::Action;
 use crate::tick::Tick;
 use crate::trace::{EventKind, Trace};
 
-/// A node believes something else than before.
+/// A change in one node's view of another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Change {
     pub at: Tick,
     pub replica: u8,
     pub about: u8,
     pub state: State,
-    /// Whether it found that out itself.
+    /// Whether the node detected this itself, rather than learning it by gossip.
     pub is_own: bool,
 }
 
-/// A crash, and when it was noticed.
+/// A crash and its detection times.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Death {
     pub replica: u8,
     pub at: Tick,
-    /// When the first node suspected it, or took it for dead.
+    /// Time at which the first node suspected it or declared it dead.
     pub suspected: Option<Tick>,
-    /// When the first node took it for dead.
+    /// Time at which the first node declared it dead.
     pub declared: Option<Tick>,
-    /// When all nodes did that were up.
+    /// Time at which all live nodes considered it dead.
     pub known: Option<Tick>,
-    /// Whether it came back.
+    /// Whether the node restarted.
     pub is_over: bool,
 }
 
-/// A node is taken for dead, and lives.
+/// A live node that was declared dead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Alarm {
     pub at: Tick,
     pub about: u8,
-    /// The first that believed it.
+    /// The first node that considered it dead.
     pub by: u8,
 }
 
-/// What the nodes of a run believed.
+/// All nodes' membership views over a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Beliefs {
     pub n: u8,
-    /// By time.
+    /// All state changes in time order.
     pub changes: Vec<Change>,
     pub deaths: Vec<Death>,
-    /// The first false alarm about each node.
+    /// The first false positive for each node.
     pub alarms: Vec<Alarm>,
-    /// How often a node came to suspect one that lives, by its own finding.
+    /// Number of times that a node's own probe made it suspect a live node.
     pub n_false_suspicions: u32,
 }
 
 impl Beliefs {
-    /// Reads them off a run.
+    /// Derives the views from a trace.
     pub fn of(trace: &Trace<Membership>) -> Beliefs {
         let n = usize::from(trace.n_replicas);
         let mut beliefs = Beliefs { n: trace.n_replicas, ..Beliefs::default() };
@@ -86,7 +86,7 @@ impl Beliefs {
         beliefs
     }
 
-    /// What each node believes of each at a time: rows of those who believe, columns of those it is about.
+    /// Returns the views at a time as a row-major matrix, with a row per observer and a column per subject.
     pub fn at(&self, at: Tick) -> Vec<State> {
         let n = usize::from(self.n);
         let mut square = vec![State::Alive; n * n];
@@ -96,7 +96,7 @@ impl Beliefs {
         square
     }
 
-    /// Whether every crashed node was known to be dead by all others; nothing where none crashed for good.
+    /// Returns whether every permanent crash was detected by all live nodes, or `None` if there was no such crash.
     pub fn is_complete(&self) -> Option<bool> {
         let mut lasting = self.deaths.iter().filter(|death| !death.is_over).peekable();
         lasting.peek()?;
@@ -104,7 +104,7 @@ impl Beliefs {
     }
 }
 
-/// How far a run was read.
+/// The current views and ground truth while scanning a trace.
 struct Reader {
     square: Vec<State>,
     is_up: Vec<bool>,
@@ -117,7 +117,7 @@ impl Reader {
         *is_up = false;
         let unseen = Death { replica, at, suspected: None, declared: None, known: None, is_over: false };
         beliefs.deaths.push(unseen);
-        // It forgets what it believed.
+        // A crash erases the node's view.
         for about in 0..self.n as u8 {
             if self.square[usize::from(replica) * self.n + usize::from(about)] != State::Alive {
                 self.change(Change { at, replica, about, state: State::Alive, is_own: false }, beliefs);
@@ -143,7 +143,7 @@ impl Reader {
         }
     }
 
-    /// How far the news of each crash has come.
+    /// Updates the detection times of each ongoing crash.
     fn judge(&self, at: Tick, beliefs: &mut Beliefs) {
         for death in beliefs.deaths.iter_mut().filter(|death| !death.is_over) {
             let dead = usize::from(death.replica);

@@ -1,15 +1,14 @@
-//! Taking a write, taking in another leader's, and what happens when neither knew of the other.
+//! Conflict detection and resolution for multi-leader replication.
 //!
-//! Each leader numbers the writes that it takes. A version carries the vector of numbers that it builds on, so that two
-//! versions of a key are before, after, equal or *concurrent*: a conflict.
+//! Each leader numbers the writes that it accepts. A version carries the version vector that it builds on, so two
+//! versions of a key are ordered, equal or *concurrent*. Concurrent versions conflict.
 //!
-//! A leader puts its own writes in order, so that they never conflict: a write replaces what its leader holds. Where
-//! that is several values, it replaces those that its client has read, and leaves the others beside it. Additions,
-//! withdrawals and increments build on the one value that the leader holds; where there are several, on the leader's
-//! own, or on the first.
+//! A leader serialises its own writes, so they never conflict with each other. A write replaces the leader's value. If
+//! there are siblings, it replaces those that its client has read and leaves the rest. Adds, withdrawals and increments
+//! build on the leader's single value; with siblings, on the leader's own or else the first.
 //!
-//! What is known of a write's past is closed: whoever knows a version knows all that it builds on. So replicas that
-//! have the same versions, in whatever order they came, hold the same.
+//! Causal histories are transitively closed: a version's vector includes everything that its predecessors built on.
+//! Replicas that received the same versions therefore converge, whatever the order of arrival.
 
 use std::rc::Rc;
 
@@ -20,17 +19,17 @@ use crate::protocol::{Answer, Origin, Outbox, Request};
 use crate::protocols::counter_crdt::Tally;
 use crate::version::{Dot, Stamp, VersionVector};
 
-/// What a write is made from.
+/// The state that a write builds on.
 struct Ground {
-    /// What it replaces.
+    /// The versions that it supersedes.
     past: VersionVector,
-    /// The value before it.
+    /// The previous value.
     value: Option<Value>,
     tally: Option<Tally>,
 }
 
 impl MultiLeader {
-    /// Takes a client's write, answers, and sends it on.
+    /// Accepts a client's write: applies it, replicates it and responds.
     pub(super) fn take_write(&self, replica: &mut Replica, request: &Request, out: &mut Outbox<Self>) {
         if replica.done.contains(&request.op) {
             return;
@@ -66,7 +65,7 @@ impl MultiLeader {
         out.answer(request.client, Answer { op: request.op, outcome, context });
     }
 
-    /// Applies a write of this leader's own and sends it on.
+    /// Applies a local write and replicates it.
     fn apply(&self, replica: &mut Replica, entry: Entry, out: &mut Outbox<Self>) {
         let Entry { key, version } = &entry;
         out.note(Note::Takes { key: *key, version: version.clone(), conflicts: self.conflicts });
@@ -77,7 +76,7 @@ impl MultiLeader {
         self.pass_on(replica, me, &Rc::new(entry), out);
     }
 
-    /// What a request builds on.
+    /// Determines the state that a request builds on.
     fn ground(&self, item: &Item, me: u8, request: &Request) -> Ground {
         let held = &item.versions;
         let united = self.united(held);
@@ -96,12 +95,12 @@ impl MultiLeader {
         if matches!(request.action, Command::Write(_)) {
             past.join(&request.context);
         }
-        // A number that nobody counts yet starts from the write that is there.
+        // A value without a counter starts one whose base is the existing write.
         let tally = tally.or_else(|| held.first().map(|version| Tally::from(Some(version.dot), 0)));
         Ground { past, value, tally }
     }
 
-    /// The count that a write leaves, where numbers are merged.
+    /// Returns the counter CRDT after a write, if conflicts are merged and the write is numeric.
     fn tally(&self, action: &Command, ground: &Ground, dot: Dot) -> Option<Tally> {
         let add = |amount: i64| {
             let mut tally = ground.tally.unwrap_or_default();
@@ -117,7 +116,7 @@ impl MultiLeader {
         (self.conflicts == Conflicts::Merge).then_some(tally)
     }
 
-    /// Takes in a write of another leader. Followers leave the judging to their leader.
+    /// Applies a replicated write. Only leaders log conflicts.
     pub(super) fn receive(&self, replica: &mut Replica, entry: &Entry, out: &mut Outbox<Self>) {
         let is_leader = self.is_leader(replica.id);
         let item = replica.item(entry.key);
@@ -131,7 +130,7 @@ impl MultiLeader {
         self.absorb(item, &entry.version, out);
     }
 
-    /// Takes a version in, and says what becomes of a conflict.
+    /// Merges a version and logs how any conflict was resolved.
     fn absorb(&self, item: &mut Item, version: &Version, out: &mut Outbox<Self>) {
         let (key, before) = (item.key, item.versions.clone());
         let new = std::slice::from_ref(version);
@@ -152,7 +151,7 @@ impl MultiLeader {
         }
     }
 
-    /// The one value of several versions, where they are merged and there is a way.
+    /// Returns the merged value of several versions, if merging is enabled and their types allow it.
     pub(super) fn united(&self, versions: &[Version]) -> Option<Value> {
         if self.conflicts != Conflicts::Merge || versions.len() < 2 {
             return None;
@@ -162,14 +161,14 @@ impl MultiLeader {
     }
 }
 
-/// The count of all versions, if all are counts from the same start.
+/// Merges the versions' counters, if all have one and share a base write.
 fn merged_tally(versions: &[Version]) -> Option<Tally> {
     let (first, others) = versions.split_first()?;
     let first = first.tally.as_deref().copied();
     others.iter().fold(first, |sum, version| sum?.merge(version.tally.as_deref()?))
 }
 
-/// The set of all words, if there are nothing but words and sets of them.
+/// Returns the union of the values, if all are strings or sets.
 fn union(versions: &[Version]) -> Option<Value> {
     let mut all = Value::Set(Rc::from([]));
     for version in versions {

@@ -1,42 +1,43 @@
-//! How updates travel: a line from each leader to each of its followers, and to the leaders that the topology says.
+//! Reliable, ordered replication channels from each leader to its followers and to its neighbours in the topology.
 //!
-//! A line is like a connection: its updates are numbered and are taken in that order, whatever the network does to
-//! them. What arrives too early waits; what is not acknowledged stays with the sender, on its disk, and is sent again
-//! from time to time. So no crash and no cut loses an update, it only comes later.
+//! A channel works like a TCP connection. Updates have sequence numbers and are applied in that order, whatever the
+//! network does. Out-of-order updates are buffered. The sender keeps unacknowledged updates on disk and retransmits
+//! them periodically, so crashes and partitions only delay updates.
 //!
-//! Order on each line is not order over all: an update may arrive, by another line, before one that it builds on.
+//! FIFO channels do not give causal order: an update may arrive on one channel before its dependency arrives on
+//! another.
 //!
-//! Each update carries the leader that took it, where its way ends: around the ring it stops before its origin.
+//! Each update names the leader that accepted it, so that forwarding around the ring stops before its origin.
 
 use std::rc::Rc;
 
 use super::{Entry, Message, MultiLeader, Note, Replica, Timer, Topology, Way};
 use crate::protocol::Outbox;
 
-/// What a leader sends to another replica.
+/// The sending end of a replication channel.
 #[derive(Clone, Debug)]
 pub(super) struct Line {
     to: u8,
-    /// How many the other one has taken.
+    /// Number of updates that the receiver has acknowledged.
     n_taken: u32,
-    /// Those after them, in order.
+    /// The unacknowledged updates, in order.
     open: Vec<Rc<Entry>>,
-    /// How many of the open ones were there when it last sent again.
+    /// How many of them were already unacknowledged at the last retransmission timer.
     n_old: usize,
 }
 
-/// What a replica takes from a leader.
+/// The receiving end of a replication channel.
 #[derive(Clone, Debug)]
 pub(super) struct Intake {
     from: u8,
-    /// How many it has taken.
+    /// Number of updates applied.
     n_taken: u32,
-    /// What arrived before its turn.
+    /// Updates that arrived out of order, with their sequence numbers.
     early: Vec<(u32, Rc<Entry>)>,
 }
 
 impl MultiLeader {
-    /// Whether there is a line from one replica to another.
+    /// Returns whether there is a channel from one replica to another.
     pub(super) fn sends(&self, from: u8, to: u8) -> bool {
         let (mine, theirs) = (self.site_of(from), self.site_of(to));
         let is_linked = match self.topology {
@@ -47,7 +48,7 @@ impl MultiLeader {
         from != to && self.is_leader(from) && (mine == theirs || self.is_leader(to) && is_linked)
     }
 
-    /// Whether an update that came from a replica, or was taken here, goes on to another one.
+    /// Returns whether `replica` forwards to `to` an update that it received from `from` or accepted itself.
     fn passes(&self, replica: u8, entry: &Entry, from: u8, to: u8) -> bool {
         let is_own = entry.origin() == replica;
         !self.is_leader(to) || to != entry.origin() && to != from && (is_own || self.topology != Topology::AllToAll)
@@ -61,7 +62,7 @@ impl MultiLeader {
         }
     }
 
-    /// Sends an update to all who are to have it from here.
+    /// Sends an update on every channel that should carry it.
     pub(super) fn pass_on(&self, replica: &mut Replica, from: u8, entry: &Rc<Entry>, out: &mut Outbox<Self>) {
         let me = replica.id;
         for line in replica.lines.iter_mut().filter(|line| self.passes(me, entry, from, line.to)) {
@@ -98,7 +99,7 @@ impl MultiLeader {
         out.send(from, Message::Updated { upto, way });
     }
 
-    /// Sends again what was there at the last time and is still not acknowledged.
+    /// Retransmits the updates that have been unacknowledged for a full interval.
     pub(super) fn send_again(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let me = replica.id;
         for line in &mut replica.lines {
@@ -112,7 +113,7 @@ impl MultiLeader {
 }
 
 impl Replica {
-    /// How many updates are still to be acknowledged, by whom.
+    /// Returns each receiver with its number of unacknowledged updates.
     pub fn backlog(&self) -> impl Iterator<Item = (u8, usize)> {
         self.lines.iter().map(|line| (line.to, line.open.len()))
     }
@@ -141,7 +142,7 @@ impl Line {
 }
 
 impl Intake {
-    /// Keeps an update until its turn; whether it is new.
+    /// Buffers an out-of-order update and returns whether it was new.
     fn keep_early(&mut self, number: u32, entry: &Rc<Entry>) -> bool {
         let is_new = !self.early.iter().any(|(known, _)| *known == number);
         if is_new {
@@ -150,7 +151,7 @@ impl Intake {
         is_new
     }
 
-    /// Counts an update that was taken; the next one, if it is here.
+    /// Counts an update as applied and returns the next one, if it is buffered.
     fn next(&mut self) -> Option<Rc<Entry>> {
         self.n_taken += 1;
         let at = self.early.iter().position(|(number, _)| *number == self.n_taken + 1)?;

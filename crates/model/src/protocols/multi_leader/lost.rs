@@ -1,26 +1,26 @@
-//! The writes that last write wins has lost, read off a run's notes.
+//! Finds the writes lost to last-write-wins, from the notes in a trace.
 //!
-//! A write is lost when its own leader drops it for one with a later stamp, and nobody who knew of it has written by
-//! then. That is more than [`acked_write_lost`](crate::checks::acked_write_lost) finds, which asks what is left in the
-//! end: whatever a client wrote last is there, and of two writes that did not know each other, yet were made one after
-//! the other, it takes the first one for replaced.
+//! A write is lost when its own leader drops it for one with a later timestamp, and no write that had seen it has been
+//! accepted by then. This can report more than [`acked_write_lost`](crate::checks::acked_write_lost), which looks only
+//! at the final state and, without provenance, treats the earlier of two consecutive writes as replaced even if they
+//! were causally concurrent.
 
 use super::{MultiLeader, Note};
 use crate::ids::OpId;
 use crate::tick::Tick;
 use crate::trace::{EventKind, Trace};
 
-/// A write that is lost.
+/// A write lost to last-write-wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Loss {
-    /// When its leader dropped it.
+    /// Time at which its leader dropped it.
     pub at: Tick,
     pub lost: OpId,
-    /// The write that was kept in its place.
+    /// The write that won.
     pub kept: OpId,
 }
 
-/// All that is lost, by time.
+/// Returns the lost writes in time order.
 pub fn losses(trace: &Trace<MultiLeader>) -> Vec<Loss> {
     let mut losses = Vec::new();
     for event in &trace.events {

@@ -1,4 +1,4 @@
-//! What replicas send each other and what they note: the words of the trace.
+//! Messages and log notes of multi-leader replication.
 
 use std::fmt;
 use std::rc::Rc;
@@ -9,50 +9,50 @@ use crate::ids::Word;
 use crate::protocol::Request;
 use crate::protocols::versions::{Values, Versions};
 
-/// What replicas send each other.
+/// A message between replicas.
 #[derive(Clone, Debug)]
 pub enum Message {
-    /// A client's write, from a follower to its leader.
+    /// A client's write, forwarded from a follower to its leader.
     Forward(Rc<Request>),
-    /// The update of that number on this line.
+    /// The update with this sequence number on the channel.
     Update { number: u32, way: Way, entry: Rc<Entry> },
-    /// All updates of this line up to that number are taken.
+    /// Cumulative acknowledgement of the channel's updates up to `upto`.
     Updated { upto: u32, way: Way },
 }
 
-/// Where an update is on its way.
+/// The kind of hop that an update is making.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Way {
     /// From a leader to its follower.
     Follower,
-    /// From the leader that took the write to another one.
+    /// From the leader that accepted the write to another leader.
     Leader,
-    /// From a leader that passes it on to the next one.
+    /// Forwarded by an intermediate leader.
     Onwards,
 }
 
-/// What a replica decided.
+/// A replica's decision, for the event log.
 #[derive(Clone, Debug)]
 pub enum Note {
-    /// A write of its site, with what it is going to be compared by.
+    /// The leader accepted a local write, with this version metadata.
     Takes {
         key: Word,
         version: Version,
         conflicts: Conflicts,
     },
-    /// An update whose turn has not come.
+    /// An out-of-order update was buffered.
     Waits {
         key: Word,
         value: Value,
         from: u8,
     },
-    /// A version that arrived with one that it holds.
+    /// An incoming version was compared with a stored one.
     Compares {
         key: Word,
         new: Version,
         held: Version,
     },
-    /// Of two writes, neither of which replaces the other, the one stamped earlier.
+    /// Last-write-wins dropped a write in favour of a concurrent one with a later timestamp.
     Drops {
         key: Word,
         kept: Version,

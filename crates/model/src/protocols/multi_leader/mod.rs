@@ -1,18 +1,18 @@
-//! Multi-leader replication: a leader at each site (data centre) takes the writes of its site and answers at once.
+//! Multi-leader replication: each site (data centre) has a leader that accepts local writes and acknowledges them
+//! immediately.
 //!
-//! `r0` and its followers stand at the first site, and so on; the first replica of each site leads there. A follower
-//! forwards writes to its own leader. The leader puts what it takes in order, applies it, answers, and then sends it to
-//! its followers and to the other leaders: nobody waits for another site, and a cut between two sites stops no write.
-//! Reads are answered by whoever is asked. [`exchange`] tells how updates travel (all to all, around a ring, or through
-//! the middle of a star) and why none of them is lost.
+//! Replicas fill the sites in order from `r0`, and the first replica of each site is its leader. A follower forwards
+//! writes to its own leader. The leader orders, applies and acknowledges a write, and replicates it asynchronously to
+//! its followers and the other leaders. No site waits for another, so a partition between sites blocks no writes. Any
+//! replica serves reads. `exchange.rs` describes the topologies (all-to-all, ring and star) and reliable delivery.
 //!
-//! The price: two sites may change the same key before they hear of each other. [`conflict`] tells how this is found
-//! (version vectors with a number a leader) and what then happens: the later stamp wins, both stay as siblings, or they
-//! are merged, sets to their union, counts to their sum, words to the set of both. [`losses`] lists the writes that are
-//! lost to a later stamp.
+//! The cost is write conflicts: two sites may change a key concurrently. `conflict.rs` detects this with version
+//! vectors that have one entry per leader. It resolves conflicts by last-write-wins, by keeping siblings, or by
+//! merging: sets to their union, counters to their sum and strings to a set of both. [`losses`] lists the writes lost
+//! to last-write-wins.
 //!
-//! Left out: a failover inside a site, so that a site whose leader is down takes no writes; deletions; and more than
-//! one link between two sites.
+//! Not modelled: failover within a site (a site whose leader is down accepts no writes), deletion, and more than one
+//! link between two sites.
 
 mod conflict;
 mod exchange;
@@ -31,73 +31,73 @@ use exchange::{Intake, Line};
 pub use lost::{Loss, losses};
 pub use message::{Message, Note, Way};
 
-/// The protocol's configuration.
+/// Configuration of multi-leader replication.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct MultiLeader {
-    /// Data centres, 2 or 3, with a leader each. With 1 it is a single leader, whose place nobody takes.
+    /// Number of data centres, 2 or 3, each with one leader. With 1, this is a single leader without failover.
     pub sites: u8,
-    /// Followers at each site, 0 to 2; of a single leader up to 8.
+    /// Followers per site: 0 to 2, or up to 8 with a single site.
     pub followers: u8,
     pub topology: Topology,
     pub conflicts: Conflicts,
-    /// How often a leader sends again what is not acknowledged.
+    /// Retransmission interval for unacknowledged updates.
     pub retry: Tick,
 }
 
-/// Which leaders send to which.
+/// The replication topology between leaders.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Topology {
-    /// Each to all others, and only what it has taken itself.
+    /// Each leader sends its own writes directly to all others.
     AllToAll,
-    /// Each to the next one, which passes it on until it has been everywhere.
+    /// Each leader forwards to the next, until the write has reached all.
     Ring,
-    /// All to the first one, which passes it on.
+    /// All leaders send to the first, which forwards to the rest.
     Star,
 }
 
-/// A replica. All of it is durable but what arrived too early.
+/// A replica's state. Everything is durable except buffered out-of-order updates.
 #[derive(Clone, Debug)]
 pub struct Replica {
     id: u8,
-    /// By key.
+    /// Sorted by key.
     data: Vec<Item>,
-    /// How many writes it has taken.
+    /// Number of writes accepted, which is the counter of its dots.
     n_writes: u16,
-    /// The operations that it has taken, so that a copy of a request is not taken twice.
+    /// The operations that it has accepted, for deduplication.
     done: Vec<OpId>,
     lines: Vec<Line>,
     intakes: Vec<Intake>,
-    /// For the checks: what each write was made from that it has taken.
+    /// Provenance of the writes that it accepted, for the checks.
     origins: Vec<Origin>,
 }
 
-/// What a replica holds of a key.
+/// A replica's state for one key.
 #[derive(Clone, Debug)]
 struct Item {
     key: Word,
     versions: Versions,
-    /// The vector of the last write that it has taken itself.
+    /// The vector of the last write that this replica accepted itself.
     own: VersionVector,
 }
 
-/// A write on its way through the sites.
+/// A replicated write.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Entry {
     pub key: Word,
     pub version: Version,
 }
 
-/// What a timer is for.
+/// A timer of multi-leader replication.
 #[derive(Clone, Copy, Debug)]
 pub enum Timer {
-    /// Time to send again what is not acknowledged.
+    /// Time to retransmit unacknowledged updates.
     Resend,
 }
 
 impl MultiLeader {
-    /// So many sites without followers, each in touch with all others; the last write wins.
+    /// Creates `sites` sites without followers, with all-to-all replication and last-write-wins.
     pub fn new(sites: u8) -> MultiLeader {
         MultiLeader {
             sites,
@@ -108,29 +108,29 @@ impl MultiLeader {
         }
     }
 
-    /// All replicas: leaders and followers.
+    /// Returns the number of leaders and followers.
     pub fn n_replicas(&self) -> u8 {
         self.sites * (1 + self.followers)
     }
 
-    /// The leader of the site where a replica stands.
+    /// Returns the leader of a replica's site.
     pub fn leader_of(&self, replica: u8) -> u8 {
         replica - replica % (1 + self.followers)
     }
 
-    /// Whether the replica leads at its site.
+    /// Returns whether the replica is its site's leader.
     pub fn is_leader(&self, replica: u8) -> bool {
         self.leader_of(replica) == replica
     }
 
-    /// The site of a replica, from 0.
+    /// Returns a replica's site, counted from 0.
     pub fn site_of(&self, replica: u8) -> u8 {
         replica / (1 + self.followers)
     }
 }
 
 impl Replica {
-    /// What it holds under a key: several versions where they conflict.
+    /// Returns the versions stored under a key; there are several if they conflict.
     pub fn held(&self, key: Word) -> &[Version] {
         self.data.iter().find(|item| item.key == key).map_or(&[], |item| &item.versions)
     }
@@ -228,7 +228,7 @@ impl Protocol for MultiLeader {
         replica.origins.clone()
     }
 
-    /// Nobody takes a leader's place. So without any leader all wait for them.
+    /// There is no failover, so if every leader is down the system waits for them.
     fn awaited(&self, replicas: &[(Replica, bool)]) -> Vec<Holding> {
         match replicas.iter().any(|(replica, is_up)| *is_up && self.is_leader(replica.id)) {
             true => Vec::new(),
@@ -238,7 +238,7 @@ impl Protocol for MultiLeader {
 }
 
 impl Entry {
-    /// The leader that took the write.
+    /// Returns the leader that accepted the write.
     fn origin(&self) -> u8 {
         self.version.dot.replica
     }

@@ -1,18 +1,22 @@
-//! Electing a leader: at most one a term, since each server has one vote a term and a majority is needed (5.2).
+//! Raft leader election: the election timer, RequestVote and PreVote.
 //!
-//! The winner has every committed entry, since a majority holds each of them, and a server refuses who has less than
-//! itself (5.4.1). With pre-vote a server first asks whether it could win, and others say no while they hear a leader
-//! (Ongaro's thesis, 9.6). Then one that was cut off deposes nobody when it returns.
+//! There is at most one leader per term, because each server votes once per term and a majority is required (§5.2). The
+//! winner has every committed entry, because a majority stores each one and a server rejects a candidate whose log is
+//! less up to date than its own (§5.4.1).
+//!
+//! With PreVote, a server first asks whether it could win, and others refuse while they still hear from a leader
+//! (Ongaro's thesis, §9.6). A server that rejoins after a partition then cannot disrupt the leader.
 
 use super::{Message, Note, Progress, Raft, Replica, Role, Rule, Spot, Timer, Why};
 use crate::protocol::Outbox;
 use crate::tick::Tick;
 
 impl Raft {
-    /// Begins to wait anew. The old timer runs out and means nothing.
+    /// Restarts the election timer with a random timeout. The previous timer still fires, but is ignored.
     pub(super) fn wait_for_leader(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let (min, max) = self.timeout;
-        // One draw for both. Where there is no luck, in a search through all orders, there is one timer at a time.
+        // One draw provides both the id and the timeout. The model checker's RNG is constant, so there only one timer
+        // is pending at a time.
         let alarm = out.draw(u64::MAX) + 1;
         if replica.alarm != alarm {
             replica.alarm = alarm;
@@ -28,7 +32,7 @@ impl Raft {
         self.run_for_leader(replica, out);
     }
 
-    /// Stands, or first asks if it could win.
+    /// Starts an election, preceded by a PreVote round if that is enabled.
     pub(super) fn run_for_leader(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         if !self.has_pre_vote {
             return self.stand(replica, out);
@@ -53,7 +57,7 @@ impl Raft {
         self.count(replica, out);
     }
 
-    /// Goes on once enough have said yes.
+    /// Advances a pre-candidate or candidate once it has a quorum of votes.
     fn count(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         match replica.role {
             Role::Wondering { sure } if sure.count_ones() >= self.n_needed() => self.stand(replica, out),
@@ -73,7 +77,7 @@ impl Raft {
         }
     }
 
-    /// Learns of a term. Who meets a newer one follows, and has a vote in it.
+    /// Steps down to follower and clears the vote if `term` is newer.
     pub(super) fn meet(&self, replica: &mut Replica, term: u16, out: &mut Outbox<Self>) {
         if term <= replica.term {
             return;
@@ -108,7 +112,7 @@ impl Raft {
         out.send(from, Message::Vote { term: replica.term, is_yes: why.is_none() });
     }
 
-    /// Why a server does not vote for a candidate.
+    /// Returns the reason to reject a candidate, or `None` to grant the vote.
     fn why_not(&self, replica: &Replica, candidate: u8, term: u16, theirs: Spot) -> Option<Why> {
         let own = replica.log.last();
         if term < replica.term {
@@ -138,7 +142,7 @@ impl Raft {
         }
     }
 
-    /// Somebody asks before an election. No promise is made, and nobody's term changes.
+    /// Handles PreVote, which changes neither the term nor the vote.
     pub(super) fn on_pre_vote(&self, replica: &mut Replica, from: u8, term: u16, last: Spot, out: &mut Outbox<Self>) {
         let is_recent = |heard: Tick| out.clock.0.saturating_sub(heard.0) < self.timeout.0.0;
         let why = match replica.leads() || replica.heard_at.is_some_and(is_recent) {

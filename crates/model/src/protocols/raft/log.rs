@@ -1,4 +1,4 @@
-//! The log of a server: what clients asked, in one order.
+//! The Raft log.
 
 use std::fmt;
 use std::rc::Rc;
@@ -7,22 +7,22 @@ use crate::history::{Outcome, Seen, Value};
 use crate::ids::{OpId, Word};
 use crate::protocol::{Holding, Origin};
 
-/// A place in the log: what one operation asked and made.
+/// A log entry: one client operation and its effect.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// The term of the leader that made it.
+    /// The term of the leader that created the entry.
     pub term: u16,
     pub op: OpId,
     pub client: u8,
-    /// The server that took it from its client.
+    /// The leader that accepted the request, and that responds to the client.
     pub taken_by: u8,
     pub key: Word,
     pub is_read: bool,
-    /// What the key holds after it, if it changes that: nothing for a read, and for a withdrawal that was declined.
+    /// The key's new value; `None` for a read or a declined withdrawal.
     pub value: Option<Value>,
 }
 
-/// Without a call for the usual values: an entry is copied twice for each follower.
+/// Inlines the common cases, because an entry is cloned twice per follower.
 impl Clone for Entry {
     #[inline(always)]
     fn clone(&self) -> Entry {
@@ -35,19 +35,20 @@ impl Clone for Entry {
     }
 }
 
-/// The end of a log, or of a part of it. The newer log is the greater: the term counts first, then the length.
+/// The term and index of a log entry, such as `lastLogTerm` and `lastLogIndex`. A more up-to-date log compares greater:
+/// by term first, then by index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub struct Spot {
-    /// Of the last entry; 0 for an empty log.
+    /// The entry's term; 0 for an empty log.
     pub term: u16,
-    /// Its index, which is the number of entries.
+    /// The entry's index, starting at 1; 0 for an empty log.
     pub index: u32,
 }
 
 #[derive(Default)]
 pub(super) struct Log {
     entries: Vec<Entry>,
-    /// The end of the log as it was last sent. Most followers are sent the same, and so their messages share it.
+    /// The suffix last sent. Most followers are sent the same entries, so their messages share it.
     sent: Option<Rc<[Entry]>>,
 }
 
@@ -60,7 +61,7 @@ impl Log {
         self.entries.len() as u32
     }
 
-    /// The end of the first entries, up to an index; none if the log is shorter.
+    /// Returns the position of the entry at `index`, or `None` if the log is shorter.
     pub fn spot(&self, index: u32) -> Option<Spot> {
         match index as usize {
             0 => Some(Spot::default()),
@@ -72,7 +73,7 @@ impl Log {
         Spot { term: self.entries.last().map_or(0, |entry| entry.term), index: self.len() }
     }
 
-    /// The entries from an index on, for a message.
+    /// Returns the entries from `index` on, for an AppendEntries message.
     pub fn share_from(&mut self, index: u32) -> Rc<[Entry]> {
         let end = self.entries.get(index as usize - 1..).unwrap_or_default();
         match &self.sent {
@@ -86,32 +87,32 @@ impl Log {
         self.entries.push(entry.clone());
     }
 
-    /// Forgets all but the first entries, and returns the others.
+    /// Truncates the log to `len` entries and returns the removed ones.
     pub fn cut(&mut self, len: u32) -> Vec<Entry> {
         self.sent = None;
         self.entries.split_off((len as usize).min(self.entries.len()))
     }
 
-    /// Whether the operation is in the log, or a later one of the same client.
+    /// Returns whether the log contains this operation or a later one from the same client.
     pub fn is_beyond(&self, client: u8, op: OpId) -> bool {
         self.entries.iter().rev().find(|entry| entry.client == client).is_some_and(|entry| entry.op >= op)
     }
 
-    /// What a key holds after the first `len` entries.
+    /// Returns a key's value after applying the first `len` entries.
     pub fn read(&self, key: Word, len: u32) -> Option<Seen> {
         let entry =
             self.entries[..len as usize].iter().rev().find(|entry| entry.key == key && entry.value.is_some())?;
         Some(Seen { value: entry.value.clone()?, write: entry.op })
     }
 
-    /// What the client of the entry with that index is told.
+    /// Returns the client's outcome for the entry at `index`.
     pub fn outcome(&self, index: u32) -> Outcome {
         let entry = &self.entries[index as usize - 1];
         let found = self.read(entry.key, index - 1).into_iter().collect();
         if entry.is_read || entry.value.is_some() { Outcome::Done(found) } else { Outcome::Declined(found) }
     }
 
-    /// For each write, the one before it under the same key.
+    /// Returns, for each write, the preceding write to the same key.
     pub fn origins(&self) -> Vec<Origin> {
         let is_change = |entry: &&Entry| entry.value.is_some();
         let changes: Vec<&Entry> = self.entries.iter().filter(is_change).collect();
@@ -119,7 +120,7 @@ impl Log {
         (0..changes.len()).map(|at| Origin::on(changes[at].op, before(at).map(|entry| entry.op))).collect()
     }
 
-    /// What each key holds after all entries, by key.
+    /// Returns each key's value after applying all entries, sorted by key.
     pub fn holdings(&self) -> Vec<Holding> {
         let mut held: Vec<Holding> = Vec::new();
         for (before, entry) in self.entries.iter().enumerate().rev() {
@@ -138,7 +139,7 @@ impl Clone for Log {
         Log { entries: self.entries.clone(), sent: self.sent.clone() }
     }
 
-    /// Keeps the room that it has, and the entries that both logs begin with.
+    /// Reuses the allocation and the prefix that both logs share.
     fn clone_from(&mut self, other: &Log) {
         let n_same = self.entries.iter().zip(&other.entries).take_while(|(own, theirs)| own == theirs).count();
         self.entries.truncate(n_same);
@@ -147,7 +148,7 @@ impl Clone for Log {
     }
 }
 
-/// The entries alone: a search tells states apart by how they are printed.
+/// Prints only the entries, because searches hash the `Debug` output to identify states.
 impl fmt::Debug for Log {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_tuple("Log").field(&self.entries).finish()

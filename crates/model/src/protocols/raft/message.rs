@@ -1,4 +1,4 @@
-//! What servers send each other and what they note: the words of the trace.
+//! Raft's RPC messages and log notes.
 
 use std::fmt;
 use std::rc::Rc;
@@ -6,47 +6,49 @@ use std::rc::Rc;
 use super::{Entry, Spot};
 use crate::protocol::Request;
 
-/// What servers send each other. Each says its name in the paper: programs match on these variants, and a variant
-/// cannot have a second name.
+/// A message between servers. The variants' names are part of the released API, so each one documents its name in the
+/// paper.
 #[derive(Clone, Debug)]
 pub enum Message {
-    /// What a client asked somebody who does not lead.
+    /// A client request, forwarded to the leader.
     Forward(Rc<Request>),
-    /// PreVote: would you vote for me in that term? My log ends there.
+    /// PreVote: asks whether the receiver would vote for the sender in `term`, given its last log position.
     #[doc(alias = "PreVote")]
     Would { term: u16, last: Spot },
-    /// The reply to PreVote, in that term.
+    /// PreVote reply, with the responder's term.
     Sure { term: u16, is_yes: bool },
-    /// RequestVote: vote for me in this term. My log ends there.
+    /// RequestVote: asks for a vote in `term`, given the candidate's last log position.
     #[doc(alias = "RequestVote")]
     Ask { term: u16, last: Spot },
-    /// The reply to RequestVote, in that term.
+    /// RequestVote reply, with the responder's term.
     Vote { term: u16, is_yes: bool },
-    /// AppendEntries: entries that come behind that spot of the leader's log, and how many are committed. Without
-    /// entries it only says that the leader is there.
+    /// AppendEntries. `before` is `prevLogTerm` and `prevLogIndex`, and `committed` is `leaderCommit`. Without entries
+    /// it is a heartbeat.
     #[doc(alias = "AppendEntries")]
     Append { term: u16, before: Spot, entries: Rc<[Entry]>, committed: u32 },
-    /// The reply to AppendEntries: all up to this index is as the leader has it, or may be if it was refused.
+    /// AppendEntries reply. On success, the logs match up to `upto`. On rejection, `upto` is the highest index at which
+    /// they might match.
     Appended { term: u16, upto: u32, reply: Reply },
 }
 
-/// What a follower says to the leader's entries.
+/// A follower's result for AppendEntries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reply {
     Stored,
-    /// There were none.
+    /// Heartbeat acknowledged: there were no entries.
     Heard,
-    /// They are of an old term, or do not fit behind its log.
+    /// Rejected: the term is stale, or the consistency check failed.
     Refused,
 }
 
-/// What a server decided.
+/// A server's decision, for the event log.
 #[derive(Clone, Debug)]
 pub enum Note {
-    /// It asks if it could win.
+    /// The server started a PreVote round.
     Wonders {
         term: u16,
     },
+    /// The server became a candidate.
     Stands {
         term: u16,
     },
@@ -58,17 +60,18 @@ pub enum Note {
         candidate: u8,
         why: Why,
     },
+    /// The leader appended an entry.
     Takes {
         entry: Entry,
         index: u32,
     },
-    /// So many servers hold the entry with that index and all before it.
+    /// The leader committed the log up to `index`, which `n_holders` servers store.
     Commits {
         entry: Entry,
         index: u32,
         n_holders: u32,
     },
-    /// The leader has another entry at that index.
+    /// A follower removed an entry that conflicts with the leader's log.
     Discards {
         entry: Entry,
         index: u32,
@@ -76,10 +79,10 @@ pub enum Note {
     },
 }
 
-/// Why a server does not vote for another one.
+/// The reason for rejecting a RequestVote or PreVote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Why {
-    /// The candidate is in an older term.
+    /// The candidate's term is stale.
     OldTerm {
         term: u16,
     },
@@ -90,12 +93,12 @@ pub enum Why {
         own: Spot,
         theirs: Spot,
     },
-    /// Asked before the election (pre-vote): it still hears a leader.
+    /// PreVote only: the server still hears from a leader.
     HearsLeader,
 }
 
 impl Entry {
-    /// `x=3`, `read x`, or `x unchanged`.
+    /// Formats the entry as `x=3`, `read x` or `x unchanged`.
     pub fn text(&self) -> String {
         match &self.value {
             Some(value) => format!("{}={value}", self.key),

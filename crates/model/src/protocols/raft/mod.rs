@@ -1,24 +1,26 @@
-//! Raft: servers elect a leader by majority, and the leader's log is everybody's log (Ongaro and Ousterhout, "In Search
-//! of an Understandable Consensus Algorithm", USENIX ATC 2014; Ongaro's thesis, 2014, for pre-vote).
+//! The Raft consensus algorithm (Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm", USENIX
+//! ATC 2014), with PreVote from Ongaro's thesis (2014).
 //!
-//! A follower that hears no leader for a random time *stands* for election in a new term ([`elect`]). The leader puts
-//! what clients ask at the end of its log and sends it to the followers ([`replicate`]). An entry is *committed* once a
-//! majority holds it, and only then is its client told.
+//! A follower whose randomised election timer expires becomes a candidate in a new term (`elect.rs`). The leader
+//! appends client requests to its log and replicates them with AppendEntries (`replicate.rs`). An entry is *committed*
+//! once a majority stores it, and only then does its client get a response.
 //!
-//! Each of the [`Rule`]s that make this safe can be switched off by itself, to see what it is for.
+//! Each [`SafetyRule`] can be disabled individually, to show why it is needed.
 //!
-//! **What is durable.** The term, the vote in it, and the log. A crash loses who leads, how far the log is committed,
-//! and the requests that wait for a leader.
+//! **Durable state:** the current term, the vote and the log. A crash loses the known leader, the commit index and the
+//! requests waiting for a leader.
 //!
-//! **Where it differs from etcd.** A read is an entry of the log like a write, as in the paper's basic form, where etcd
-//! asks a majority whether its leader still leads. So a new leader needs no empty entry at once: the next request takes
-//! its place. A leader that is cut off goes on leading and commits nothing, where etcd's steps down after a while.
+//! **Differences from etcd.** Reads go through the log, as in the paper's basic form, whereas etcd confirms leadership
+//! with a majority (ReadIndex). A new leader therefore needs no immediate no-op entry; the next request serves that
+//! purpose. A partitioned leader stays leader and commits nothing, whereas etcd's steps down after a while
+//! (CheckQuorum).
 //!
-//! **At most once.** A leader does nothing for an operation of a client that has the same or a later one in the log.
-//! Who commits an entry that it took itself tells the client, even if it was down meanwhile: clients are patient.
+//! **At-most-once execution.** A leader ignores an operation if its log already has the same or a later one from that
+//! client. A leader that commits an entry it accepted itself responds to the client even if it crashed in between,
+//! since the client may still be waiting.
 //!
-//! Left out: snapshots, changes of the membership, leases, and more than one message under way to a follower that has
-//! not confirmed the last one.
+//! Not implemented: snapshots, membership changes, leases and pipelining (more than one unacknowledged message per
+//! follower).
 
 mod elect;
 mod log;
@@ -37,88 +39,90 @@ use crate::protocol::{Holding, Origin, Outbox, Protocol, Request};
 use crate::tick::Tick;
 use log::Log;
 
-/// The protocol's configuration.
+/// Raft configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Raft {
-    /// Servers, 1 to [`REPLICAS_MAX`](crate::ids::REPLICAS_MAX), all that the run has; `r0` leads term 1 at the start.
+    /// Number of servers, 1 to [`REPLICAS_MAX`](crate::ids::REPLICAS_MAX). Must equal the run's number of replicas.
+    /// `r0` starts as leader of term 1.
     pub n: u8,
-    /// How often a leader says that it leads; 0 for only once, when it is elected.
+    /// Heartbeat interval. With 0, a leader sends only one heartbeat, when it is elected.
     pub heartbeat: Tick,
-    /// How long a follower waits for a leader before it stands: drawn evenly from the first to the second.
+    /// Election timeout, drawn uniformly between this minimum and maximum.
     pub timeout: (Tick, Tick),
     pub rules: Rules,
-    /// Whether a server first asks if it could win, and starts a new term only then.
+    /// Whether a server runs a PreVote round before incrementing its term.
     pub has_pre_vote: bool,
-    /// A server that never stands by itself, if there is one.
+    /// A server whose election timer never starts an election.
     pub bystander: Option<u8>,
 }
 
-/// A server.
+/// A Raft server's state.
 #[derive(Debug)]
 pub struct Replica {
     id: u8,
-    /// Durable.
+    /// `currentTerm`; durable.
     term: u16,
-    /// Durable: whom it has voted for in this term.
+    /// `votedFor`; durable.
     vote: Option<u8>,
     /// Durable.
     log: Log,
     /// Durable: whether it has been up before.
     has_started: bool,
     role: Role,
-    /// How many entries it knows to be committed.
+    /// `commitIndex`: the number of entries known to be committed.
     committed: u32,
-    /// The name of the timer that has it stand; 0 for none. It changes with each time that a leader is heard.
+    /// Id of the current election timer, or 0 for none. Each reset replaces it.
     alarm: u64,
-    /// When it last heard a leader, by its own clock; kept for pre-vote only.
+    /// Local time of the last contact from a leader. Only kept with PreVote.
     heard_at: Option<Tick>,
-    /// Requests that wait for a leader.
+    /// Requests queued until a leader is known.
     waiting: Vec<Request>,
 }
 
-/// What a server is at the moment.
+/// A server's current role.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Role {
     Follower {
         leader: Option<u8>,
     },
-    /// It asks whether it could win; a bit for each server that said yes.
+    /// Pre-candidate: running a PreVote round. `sure` is the bitmask of servers that granted a pre-vote.
     Wondering {
         sure: u32,
     },
-    /// A bit for each server that voted for it.
+    /// Candidate, with the bitmask of servers that granted their vote.
     Candidate {
         votes: u32,
     },
-    /// How far each server is.
+    /// Leader, with each server's replication progress.
     Leader {
         followers: Vec<Progress>,
     },
 }
 
-/// What a leader knows of a follower's log.
+/// A leader's view of one follower's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
-    /// How many entries it has confirmed.
+    /// `matchIndex`: the highest index known to be replicated on the follower.
     pub held: u32,
-    /// The index of the entry that it is sent next.
+    /// `nextIndex`: the index of the next entry to send.
     pub next: u32,
-    /// The index of the last entry that was sent.
+    /// Index of the last entry sent.
     pub sent: u32,
 }
 
-/// What a timer is for.
+/// A Raft timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// No leader was heard since the timer of that name was set.
+    /// Election timer, with its id. It is ignored if it has been reset since.
     Stand(u64),
-    /// The leader of that term says that it leads.
+    /// Heartbeat timer of the leader of this term.
     Beat(u16),
 }
 
 impl Raft {
-    /// `n` servers with all rules, and the paper's times: a heartbeat each 50 ms, time-outs from 150 to 300 ms.
+    /// Creates `n` servers with all safety rules and the paper's timing: heartbeats every 50 ms and election timeouts
+    /// of 150 to 300 ms.
     pub fn new(n: u8) -> Raft {
         Raft {
             n,
@@ -130,13 +134,13 @@ impl Raft {
         }
     }
 
-    /// How many servers must agree, the one that asks included.
+    /// Returns the quorum size, which includes the candidate or leader itself.
     pub fn n_needed(&self) -> u32 {
         if self.rules.has(Rule::Majority) { u32::from(self.n) / 2 + 1 } else { 1 }
     }
 
-    /// The servers whose logs everybody waits for. Without a majority nobody is elected and nothing is committed, and
-    /// any of these may win an election once all are up again. None if a majority is up.
+    /// Returns the servers that could win an election once all are up again, or none if a majority is up. Without a
+    /// majority nothing is elected or committed, so entries in these logs are unavailable rather than lost.
     pub fn logs_that_return<'a>(&self, replicas: &'a [(Replica, bool)]) -> Vec<&'a Replica> {
         let n_up = replicas.iter().filter(|(_, is_up)| *is_up).count() as u32;
         let may_win = |candidate: &&Replica| {
@@ -150,12 +154,12 @@ impl Raft {
 }
 
 impl Replica {
-    /// The entries of its log in order, from index 1.
+    /// Returns the log entries in order, starting at index 1.
     pub fn entries(&self) -> &[Entry] {
         self.log.entries()
     }
 
-    /// How many of them it knows to be committed.
+    /// Returns the commit index.
     pub fn n_committed(&self) -> u32 {
         self.committed
     }
@@ -178,7 +182,7 @@ impl Clone for Replica {
         Replica { log: self.log.clone(), role: self.role.clone(), waiting: self.waiting.clone(), ..*self }
     }
 
-    /// Keeps the room that it has: a search puts each server back after each step that it tries.
+    /// Reuses allocations, because a search restores every server after each step that it tries.
     fn clone_from(&mut self, other: &Replica) {
         let Replica { id, term, vote, log, has_started, role, committed, alarm, heard_at, waiting } = other;
         (self.id, self.term, self.vote, self.has_started) = (*id, *term, *vote, *has_started);
@@ -236,7 +240,7 @@ impl Protocol for Raft {
     fn on_message(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Self>) {
         match message {
             Message::Forward(request) if replica.leads() => self.take(replica, request, out),
-            // It passes the request on when it hears a leader.
+            // Forward it once a leader is known.
             Message::Forward(request) => replica.waiting.push(Request::clone(request)),
             Message::Would { term, last } => self.on_pre_vote(replica, from, *term, *last, out),
             Message::Sure { term, is_yes } => self.on_pre_vote_reply(replica, from, *term, *is_yes, out),
@@ -294,12 +298,13 @@ impl Protocol for Raft {
         }
     }
 
-    /// What its whole log says, committed or not: what a client would read if this server led.
+    /// Returns the result of applying the whole log, committed or not: what a client would read if this server were
+    /// leader.
     fn holdings(&self, replica: &Replica) -> Vec<Holding> {
         replica.log.holdings()
     }
 
-    /// What stands before each write in its log. So whoever holds a write holds those before it, and no others.
+    /// Returns each write's predecessor in the log, so that storing a write implies storing exactly those before it.
     fn origins(&self, replica: &Replica) -> Vec<Origin> {
         replica.log.origins()
     }
@@ -309,7 +314,8 @@ impl Protocol for Raft {
         let mut hash = Fnv1a::default();
         let server = |id: Option<u8>| id.map_or(0, |id| u32::from(id) + 1);
         let flags = u32::from(*has_started) | u32::from(*alarm != 0) << 1 | u32::from(heard_at.is_some()) << 2;
-        // Small numbers share a word, within its lower half: the hash carries differences upwards only.
+        // Pack small numbers into the lower half of a word only, because the hash propagates differences only towards
+        // higher bits.
         let mut take = |first: u32, second: u32| {
             hash.word(first.into());
             hash.word(second.into());

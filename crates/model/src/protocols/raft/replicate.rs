@@ -1,8 +1,8 @@
-//! Copying the leader's log, and telling clients once a majority holds what they asked (5.3, 5.4.2).
+//! Raft log replication: AppendEntries, commitment and client responses (§5.3, §5.4.2).
 //!
-//! A follower takes entries only behind an entry that it shares with the leader. So two logs that have the same term at
-//! an index are the same up to there. A leader counts copies only for entries of its own term; those before them are
-//! committed along with them.
+//! A follower appends entries only after an entry that it shares with the leader. Two logs with the same term at an
+//! index are therefore identical up to that index (Log Matching). A leader commits by counting replicas only for
+//! entries of its own term; earlier entries are committed along with them.
 
 use super::{Entry, Message, Note, Progress, Raft, Replica, Reply, Role, Rule, Spot, Timer};
 use crate::protocol::{Answer, Outbox, Request};
@@ -10,7 +10,7 @@ use crate::tick::Tick;
 use crate::version::VersionVector;
 
 impl Raft {
-    /// Puts a request at the end of the leader's log and sends it to who has all before it.
+    /// Appends a request to the leader's log and sends it to the followers that are up to date.
     pub(super) fn take(&self, replica: &mut Replica, request: &Request, out: &mut Outbox<Self>) {
         let Request { op, client, key, ref action, .. } = *request;
         if replica.log.is_beyond(client, op) {
@@ -35,7 +35,7 @@ impl Raft {
         self.commit(replica, out);
     }
 
-    /// Says that it leads, with what is missing.
+    /// Sends AppendEntries to every follower, with any entries that it lacks, and schedules the next heartbeat.
     pub(super) fn beat(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         out.peers().for_each(|peer| self.send(replica, peer, out));
         if self.heartbeat > Tick::ZERO {
@@ -81,10 +81,10 @@ impl Raft {
         out.send(from, Message::Appended { term, upto, reply });
     }
 
-    /// Hears the leader of its term, and hands over what clients have asked meanwhile.
+    /// Accepts the leader of the current term and forwards any queued requests to it.
     fn follow(&self, replica: &mut Replica, leader: u8, out: &mut Outbox<Self>) {
         if replica.leads() {
-            // Two leaders in a term: only without one of the rules.
+            // Two leaders in one term are only possible with a safety rule disabled.
             out.follow();
         }
         replica.role = Role::Follower { leader: Some(leader) };
@@ -111,24 +111,24 @@ impl Raft {
         }
         let progress = &mut followers[usize::from(from)];
         if reply == Reply::Refused {
-            // At least one less than before, so that the two logs meet in the end.
+            // Decrement nextIndex by at least one, so that the logs eventually match.
             progress.next = (upto + 1).min(progress.next - 1).max(1);
             return self.send(replica, from, out);
         }
         progress.held = progress.held.max(upto);
         progress.next = progress.held.min(len) + 1;
-        // What is on its way is not sent again before the next heartbeat.
+        // Entries in flight are not resent before the next heartbeat.
         if progress.next <= len && progress.sent < len {
             self.send(replica, from, out);
         }
         self.commit(replica, out);
     }
 
-    /// Commits what enough servers hold, and tells the clients.
+    /// Advances the commit index to the highest entry stored by a quorum, and responds to the clients.
     fn commit(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let Role::Leader { followers } = &replica.role else { return };
         let (entries, was_committed) = (replica.log.entries(), replica.committed);
-        // The leader has no progress of its own, and holds everything.
+        // The leader stores every entry, but its own `Progress` is never updated.
         let n_holders = |index: u32| 1 + followers.iter().filter(|follower| follower.held >= index).count() as u32;
         let mut held = was_committed;
         while held < replica.log.len() && n_holders(held + 1) >= self.n_needed() {
@@ -145,7 +145,7 @@ impl Raft {
         }
     }
 
-    /// Tells the client of an entry what came of it, if this server took it.
+    /// Responds to the client of an entry, if this server accepted the request.
     fn tell_client(&self, replica: &Replica, index: u32, out: &mut Outbox<Self>) {
         let entry = &replica.log.entries()[index as usize - 1];
         if entry.taken_by == replica.id {
@@ -156,7 +156,7 @@ impl Raft {
     }
 }
 
-/// Puts the leader's entries behind the first `len`, and discards what contradicts them.
+/// Appends the leader's entries after the first `len`, removing any entries that conflict with them.
 fn store(replica: &mut Replica, leader: u8, len: u32, entries: &[Entry], out: &mut Outbox<Raft>) {
     for (entry, index) in entries.iter().zip(len + 1..) {
         match replica.log.spot(index) {

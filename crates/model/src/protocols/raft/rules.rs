@@ -1,29 +1,30 @@
-//! The rules that make Raft safe, each of which can be switched off by itself.
+//! Raft's safety rules, each of which can be disabled individually.
 
-/// A rule, with the part of the paper that gives it.
+/// A safety rule. Each variant cites its source in the Raft paper.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Rule {
-    /// A server votes only for a candidate whose log is at least as new as its own (5.4.1).
+    /// Election restriction: a server votes only for a candidate whose log is at least as up to date as its own
+    /// (§5.4.1).
     NewestLog,
-    /// A client is told only once its entry is committed (5.3).
+    /// A client gets a response only after its entry is committed (§5.3).
     CommitFirst,
-    /// The log survives a crash (figure 2).
+    /// The log is persistent (Figure 2).
     KeepLog,
-    /// The term and the vote survive a crash (figure 2).
+    /// The current term and the vote are persistent (Figure 2).
     KeepVote,
-    /// A follower takes entries only behind the same entry that the leader has there (5.3).
+    /// Consistency check: a follower appends only after an entry that matches the leader's (§5.3).
     Matching,
-    /// It takes a majority to elect a leader and to commit an entry (5.2).
+    /// Elections and commits require a majority (§5.2).
     Majority,
-    /// Copies are counted only for entries of the leader's own term (5.4.2).
+    /// A leader commits by counting replicas only for entries of its own term (§5.4.2).
     OwnTerm,
 }
 
-/// Which rules hold.
+/// A set of enabled safety rules.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Rules {
-    /// A bit for each rule that is switched off.
+    /// Bitmask of the disabled rules.
     off: u8,
 }
 
@@ -40,21 +41,21 @@ impl Rule {
 }
 
 impl Rules {
-    /// Raft as it is.
+    /// All rules enabled: standard Raft.
     pub const ALL: Rules = Rules { off: 0 };
 
     pub fn has(self, rule: Rule) -> bool {
         self.off >> rule as u8 & 1 == 0
     }
 
-    /// The same with a rule switched on or off.
+    /// Returns the set with `rule` enabled or disabled.
     #[must_use]
     pub fn with(self, rule: Rule, is_on: bool) -> Rules {
         let bit = 1 << rule as u8;
         Rules { off: if is_on { self.off & !bit } else { self.off | bit } }
     }
 
-    /// All rules but this one.
+    /// Returns all rules except `rule`.
     pub fn without(rule: Rule) -> Rules {
         Rules::ALL.with(rule, false)
     }

@@ -1,10 +1,11 @@
-//! Many runs with faults drawn by chance: in how many is a write lost that its client was told is done?
+//! Randomised fault-injection trials for Raft, which count the runs that lose an acknowledged write.
 //!
-//! Three clients add to a number all the time, each at a server of its own. Meanwhile servers crash and are cut off
-//! ([`faults`]). One more request after the last fault, the logs are compared with what clients were told. A run is
-//! nothing but its seed and its steps, so anybody can watch it.
+//! Three clients keep incrementing a counter, each through its own server, while servers crash and are partitioned
+//! ([`faults`]). After the last fault and one more request, the logs are compared with the acknowledged writes. A run
+//! is determined by its seed and steps, so any of them can be replayed.
 //!
-//! How many runs lose something depends on these faults as much as on the protocol. Fewer and shorter ones lose less.
+//! The share of runs that lose a write depends on this fault model as much as on the protocol. Fewer and shorter faults
+//! lose less.
 
 use std::ops::Range;
 
@@ -16,33 +17,33 @@ use crate::scenario::{Action, Ask, Repeat, Step};
 use crate::tick::Tick;
 use crate::world::{Run, Setup, run};
 
-/// How many runs there are; their seeds are 0, 1, 2 ….
+/// Number of runs. Their seeds count up from 0.
 pub const N_RUNS: u32 = 1_000;
-/// When the last request comes: whoever leads by then has told the others.
+/// Time of the final read, by which the last leader has contacted all servers.
 const LAST_READ: Tick = Tick(5_500_000);
-/// How often a client asks.
+/// Interval between one client's writes.
 const WRITES_EVERY: Tick = Tick(30_000);
 const N_CLIENTS: u8 = 3;
-/// The units of [`Job`] that a run counts for.
+/// Cost of one run in [`Job`] units.
 const UNITS_A_RUN: u32 = 500;
 
-/// The runs of a cluster, one after the other.
+/// A [`Job`] that runs the trials for one configuration.
 pub struct Trials {
     protocol: Raft,
     setup: Setup,
     seeds: Range<u32>,
     n_done: u32,
-    /// The seeds of the runs that lost something.
+    /// Seeds of the runs that lost a write.
     lost: Vec<u32>,
 }
 
 impl Trials {
-    /// `setup` says what the network and the clients are like; its seed and steps are not used.
+    /// Creates the job for all seeds. `setup` describes the network and clients; its seed and steps are ignored.
     pub fn new(protocol: Raft, setup: Setup) -> Trials {
         Trials::of_seeds(protocol, setup, 0..N_RUNS)
     }
 
-    /// Only the runs of these seeds. No run depends on another, so several threads can share them.
+    /// Creates the job for a range of seeds. Runs are independent, so threads can divide the seeds between them.
     pub fn of_seeds(protocol: Raft, setup: Setup, seeds: Range<u32>) -> Trials {
         Trials { protocol, setup, seeds, n_done: 0, lost: Vec::new() }
     }
@@ -53,7 +54,7 @@ impl Trials {
 }
 
 impl Job for Trials {
-    /// The seeds of the runs that lost something, in order.
+    /// Seeds of the runs that lost a write, in order.
     type Output = Vec<u32>;
 
     fn advance(&mut self, units: u32) -> Option<Vec<u32>> {
@@ -74,7 +75,7 @@ impl Job for Trials {
     }
 }
 
-/// What happens in the run of that seed.
+/// Returns the scenario for a seed.
 pub fn steps(seed: u32, n_replicas: u8) -> Vec<Step> {
     let key: Word = "x".parse().unwrap_or_else(|_| unreachable!("a letter is a word"));
     let ask = |client, action| Action::Ask(Ask { client, replica: None, key, action: Some(action) });
@@ -88,7 +89,7 @@ pub fn steps(seed: u32, n_replicas: u8) -> Vec<Step> {
     steps
 }
 
-/// Whether something that a client was told is done stands in no log of a server that is up.
+/// Returns whether an acknowledged write is missing from the log of every live server.
 pub fn has_lost(run: &Run<Raft>) -> bool {
     let done =
         run.trace.operations.iter().filter(|operation| operation.action.is_write() && operation.outcome.is_done());

@@ -1,16 +1,16 @@
-//! Applying the log: when an entry that a replica holds can be read there.
+//! Applying the log, which makes a stored entry visible to reads.
 //!
-//! A follower says that it holds an entry as soon as it has it, and applies it when its lag is over, as a database
-//! writes a log first and its tables later. Entries lag at the same time and not one after the other, and none
-//! overtakes an earlier one, or an earlier one of its key ([`Apply::PerKey`]). A leader applies at once; one that is
-//! chosen first applies all that it holds.
+//! A follower acknowledges an entry on receipt and applies it after the replication lag, as a database writes its log
+//! before its tables. Entries' lags run concurrently, but no entry overtakes an earlier one (with [`Apply::PerKey`], an
+//! earlier one for the same key). A leader applies entries immediately, and a new leader first applies its whole
+//! backlog.
 
 use super::{Apply, Entry, Note, Replica, SingleLeader, Timer};
 use crate::protocol::Outbox;
 use crate::tick::Tick;
 
 impl SingleLeader {
-    /// Takes an entry in at the end of the log.
+    /// Appends an entry to the log, and applies it or starts its lag.
     pub(super) fn store(&self, replica: &mut Replica, entry: Entry, out: &mut Outbox<Self>) {
         let term = entry.term;
         replica.log.push(entry);
@@ -31,16 +31,16 @@ impl SingleLeader {
         self.advance(replica, false, out);
     }
 
-    /// The lag of an entry is over.
+    /// Handles the end of an entry's lag.
     pub(super) fn on_applicable(&self, replica: &mut Replica, index: u32, term: super::Term, out: &mut Outbox<Self>) {
-        // The entry may have been discarded meanwhile, and another one may have its index.
+        // The entry may have been truncated in the meantime and its index reused.
         if replica.log.get(index).is_some_and(|entry| entry.term == term) {
             replica.log.ripen(index);
             self.advance(replica, true, out);
         }
     }
 
-    /// Applies what can be applied.
+    /// Applies every entry that is ready.
     fn advance(&self, replica: &mut Replica, is_told: bool, out: &mut Outbox<Self>) {
         while let Some(index) = replica.log.applicable(self.apply == Apply::PerKey) {
             let is_early = !replica.log.is_all_applied(index - 1);
@@ -52,7 +52,7 @@ impl SingleLeader {
         self.answer_waiting(replica, out);
     }
 
-    /// After a restart: the lag of what is held begins anew.
+    /// Restarts the lag of all unapplied entries after a restart.
     pub(super) fn apply_what_waits(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         for index in replica.log.unapplied() {
             if let Some(term) = replica.log.get(index).map(|entry| entry.term) {
@@ -61,7 +61,7 @@ impl SingleLeader {
         }
     }
 
-    /// Applies all at once, before the replica leads.
+    /// Applies the whole backlog before the replica becomes leader.
     pub(super) fn catch_up(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let unapplied = replica.log.unapplied();
         if !unapplied.is_empty() {

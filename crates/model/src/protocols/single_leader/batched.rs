@@ -1,40 +1,40 @@
-//! A leader that sends its log now and then, and not with each write.
+//! Single-leader replication with batched log shipping.
 //!
-//! Where nobody waits for followers, a store sends them what is new in batches. A crash then takes along what has not
-//! been sent yet, although its clients were told that it is saved. [`Batched`] is [`SingleLeader`] with such a pause
-//! before each batch; all else is the same.
+//! With asynchronous replication, a database often sends new entries in batches. A crash then loses the unsent entries,
+//! although they were acknowledged to clients. [`Batched`] wraps [`SingleLeader`] and adds only that delay before each
+//! batch.
 
 use super::{Message, Note, SingleLeader};
 use crate::maths::latency::Leg;
 use crate::protocol::{Effect, Holding, Origin, Outbox, Protocol, Request};
 use crate::tick::Tick;
 
-/// The protocol's configuration.
+/// Configuration of batched log shipping.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Batched {
     pub inner: SingleLeader,
-    /// How long entries wait for others before they are sent; 0 for not at all.
+    /// Batching delay; 0 sends entries immediately.
     pub pause: Tick,
 }
 
-/// A replica.
+/// A replica's state, with its unsent batch.
 #[derive(Clone, Debug)]
 pub struct Replica {
     pub inner: super::Replica,
-    /// What waits to be sent, by receiver.
+    /// Unsent messages, each with its receiver.
     outgoing: Vec<(u8, Message)>,
 }
 
-/// What a timer is for.
+/// A timer of the inner protocol, or the batch timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     Inner(super::Timer),
-    /// Time to send what waits.
+    /// Time to send the batch.
     Send,
 }
 
 impl Batched {
-    /// Calls a handler of the inner protocol, and keeps the entries that it sends for the next batch.
+    /// Calls a handler of the inner protocol and diverts its `Append` messages into the batch.
     fn call(
         &self,
         replica: &mut Replica,
@@ -127,7 +127,7 @@ mod tests {
     use crate::scenario::parse_steps;
     use crate::world::{Setup, run};
 
-    /// What c1 reads at r1 after the leader has crashed, 5 ms after a write was done.
+    /// Returns what c1 reads at r1 after the leader crashed, 5 ms after acknowledging a write.
     fn read_after_crash(pause: Tick) -> String {
         let (steps, _) = parse_steps("0 write c0 r0 x=1;7 crash r0;60 read c1 r1 x");
         let setup = Setup { n_clients: 2, steps, ..Setup::default() };

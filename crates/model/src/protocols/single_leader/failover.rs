@@ -1,31 +1,32 @@
-//! Failover: finding out that the leader is gone, choosing another one, and making everybody follow it.
+//! Failover: leader failure detection, election and fencing.
 //!
-//! 1. Followers ping the leader. One whose ping is not answered within the time-out *suspects* it, rightly or not: a
-//!    slow leader cannot be told from a dead one.
-//! 2. Who suspects it holds an election in a term of its own: it asks all others how far their logs are (`Canvass`,
-//!    `Position`). The replica with the most is to lead (`Promote`), which loses the least; the lowest one of several.
-//! 3. The new leader tells all (`NewLeader`), as often as it takes, and requests go there from then on.
+//! 1. Followers ping the leader. A follower whose ping times out *suspects* the leader, possibly wrongly: a slow leader
+//!    is indistinguishable from a dead one.
+//! 2. That follower runs an election for a new term, asking all others for their log position (`Canvass`, `Position`).
+//!    It promotes the most up-to-date replica (`Promote`), which loses the least data. Ties go to the lowest id.
+//! 3. The new leader announces itself (`NewLeader`) until all have acknowledged, and requests then go to it.
 //!
-//! With `majority`, an election counts only if more than half of all replicas answered, and each answers one election
-//! a term: so no term has two leaders, and of a partition's sides only the larger one can have a new leader. Who hears
-//! the leader does not answer, so that one that was cut off and returns deposes nobody, as a rule (Ongaro's *pre-vote*,
-//! in his thesis of 2014, 9.6): a follower whose own pings have been open for half the time-out has its doubts, too.
-//! Without it, whoever is left chooses from those it can reach, and any doubt is enough.
+//! With `majority`, an election needs replies from more than half of all replicas, and each replica replies to one
+//! election per term. No term then has two leaders, and only the majority side of a partition can elect one. A replica
+//! that still hears from the leader does not reply, so one that rejoins after a partition does not normally depose it
+//! (PreVote: Ongaro's thesis, 2014, §9.6). A follower stops hearing from the leader once its own pings have been
+//! outstanding for half the timeout. Without `majority`, a single suspicion is enough, and the suspecting replica
+//! chooses among those that it can reach.
 //!
-//! With `fencing`, everybody refuses what comes from a term older than the newest in which it took part in an election,
-//! and says so (`Stale`): an old leader that returns steps down at the first word, takes over the new leader's log,
-//! and *discards* what is not in it. Without it nobody compares terms: an old leader goes on leading, everybody takes
-//! entries from both, and an index that is taken stays as it is.
+//! With `fencing`, a replica rejects (`Stale`) messages from any term older than the latest election it took part in. A
+//! returning old leader steps down on first contact, adopts the new leader's log and *discards* its own extra entries.
+//! Without fencing, terms are never compared: the old leader keeps leading, followers accept entries from both, and the
+//! first entry at an index stays.
 //!
-//! Majority and fencing together make this Raft in all but name (Ongaro and Ousterhout, 2014), with these differences:
-//! who holds the election is not always who is elected, and the logs are made to agree by one announcement that
-//! carries the last index of each term, as Kafka's leader epochs do, and not by stepping back entry by entry. What a
-//! majority has acknowledged is then never lost, since each election asks one of its members.
+//! Majority and fencing together are essentially Raft (Ongaro and Ousterhout 2014), with two differences. The replica
+//! that runs an election is not always the one elected. And logs are reconciled by one announcement that carries the
+//! last index of each term, like Kafka's leader epochs, instead of by stepping back entry by entry. A write
+//! acknowledged by a majority is then never lost, because every election consults a member of that majority.
 //!
-//! **What may surprise.** An old leader that nobody has told goes on answering reads, and writes too if it waits for no
-//! follower: majority and fencing protect the logs, not those who ask it. Its clients are told *done* and lose it.
+//! **Caveat.** An old leader that has not heard of the new term keeps serving reads, and also writes if replication is
+//! asynchronous. Majority and fencing protect the logs, not its clients, whose acknowledged writes are lost.
 //!
-//! Left out: leases, which would stop an old leader in time as far as clocks can be trusted.
+//! Not modelled: leases, which would stop an old leader in time as far as clocks can be trusted.
 
 use std::rc::Rc;
 
@@ -34,52 +35,52 @@ use super::{Message, Note, Replica, SingleLeader, Term, Timer};
 use crate::protocol::Outbox;
 use crate::tick::Tick;
 
-/// How another leader is chosen.
+/// Failover settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Failover {
-    /// How often a follower pings the leader; at least a millisecond.
+    /// Ping interval; at least 1 ms.
     pub ping: Tick,
-    /// How long a ping may stay unanswered before the leader is suspected; more than a message there and back takes.
+    /// Time after which an unanswered ping makes the leader suspect. Must exceed the round-trip time.
     pub timeout: Tick,
-    /// Whether an election needs the answers of more than half of all replicas. Of two replicas that is both.
+    /// Whether an election needs replies from more than half of all replicas. With two replicas, that means both.
     pub majority: bool,
-    /// Whether older terms are refused.
+    /// Whether messages from older terms are rejected.
     pub fencing: bool,
-    /// How long a replica that is chosen takes to start up: none for a hot standby, more for a cold one.
+    /// Start-up time of a promoted replica: zero for a hot standby, longer for a cold one.
     pub startup: Tick,
 }
 
-/// What a follower knows of its leader's health.
+/// A follower's failure detector for its leader.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Watch {
-    /// How many pings it has sent.
+    /// Number of pings sent.
     n_pings: u32,
-    /// The last one that was answered, or that need not be any more.
+    /// Sequence number of the last ping that was answered or no longer needs an answer.
     answered: u32,
-    /// Whether an election without a result was just held.
+    /// Whether the replica is backing off after a failed election.
     is_pausing: bool,
 }
 
-/// An election that this replica holds.
+/// An election that this replica is running.
 #[derive(Clone, Copy, Debug)]
 pub struct Canvass {
     number: u16,
     suspected: u8,
-    /// A bit for each replica that has answered, the own included.
+    /// Bitmask of the replicas that have replied, including this one.
     answered: u32,
     best: u8,
     best_log: Far,
 }
 
-/// How far a log is: the term of its last entry, and the index.
+/// A log's last term and last index.
 type Far = (Option<Term>, u32);
 
-// Pings.
+// Failure detection.
 impl SingleLeader {
     pub(super) fn start_watch(&self, out: &mut Outbox<Self>) {
         if let Some(Failover { ping, .. }) = self.failover {
-            // Not all at once.
+            // Jitter the first ping, so that followers are not synchronised.
             let start = Tick(1 + out.draw(ping.0));
             out.background(start, Timer::Ping);
         }
@@ -112,7 +113,7 @@ impl SingleLeader {
         self.canvass(replica, out);
     }
 
-    /// Answers a ping or a canvass.
+    /// Replies to a `Ping` or `Canvass`.
     pub(super) fn inform(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Self>) {
         match message {
             Message::Ping { term, .. } if self.refuses(replica, from, *term, out) => {}
@@ -124,7 +125,7 @@ impl SingleLeader {
         }
     }
 
-    /// Whether what an older term sends is refused, and if so, says it.
+    /// Replies `Stale` and returns `true` if fencing rejects a message from `term`.
     pub(super) fn refuses(&self, replica: &Replica, from: u8, term: Term, out: &mut Outbox<Self>) -> bool {
         let is_refused = self.has_fencing() && replica.newest() > term;
         if is_refused {
@@ -166,12 +167,12 @@ impl SingleLeader {
             let leader = Some(replica.term.leader).filter(|leader| *leader != replica.id);
             return out.note(Note::HearsLeader { leader, from });
         }
-        // Of two elections at the same time the one of the lower replica goes on.
+        // Of two concurrent elections, the one run by the lower id continues.
         if majority && replica.canvass.is_some_and(|own| own.number >= number && replica.id < from) {
             return;
         }
         replica.promised = promised.max(number);
-        // Who holds the election will find a leader, or suspects the next one in turn.
+        // The initiator will either find a leader or suspect the next one itself.
         replica.watch.forgive();
         if fencing && replica.lead.is_some() {
             out.note(Note::StepsDown { number, leader: None });
@@ -193,12 +194,12 @@ impl SingleLeader {
         self.elect_if_all_answered(replica, out);
     }
 
-    /// How far the own log is. Without fencing, terms say nothing.
+    /// Returns the replica's log position. Without fencing, terms are meaningless and omitted.
     fn far(&self, replica: &Replica) -> Far {
         (replica.log.last_term().filter(|_| self.has_fencing()), replica.log.len())
     }
 
-    /// Does not wait for the one that is suspected.
+    /// Finishes the election early once every replica except the suspect has replied.
     fn elect_if_all_answered(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let Some(canvass) = &replica.canvass else { return };
         let has_answered = |peer: u8| canvass.answered >> peer & 1 == 1;
@@ -216,8 +217,8 @@ impl SingleLeader {
         self.n / 2 + 1
     }
 
-    /// The replicas whose logs everybody waits for, since none that is up confirms writes or can be chosen to do so:
-    /// the leader's own without failover, and otherwise each that could still be chosen once all are up again.
+    /// If no live replica can acknowledge writes or be elected to, returns the replicas whose logs may yet prevail: the
+    /// leader without failover, and otherwise each that could be elected once all are up again.
     pub(super) fn logs_that_return<'a>(&self, replicas: &'a [(Replica, bool)]) -> Vec<&'a Replica> {
         let n_up = replicas.iter().filter(|(_, is_up)| *is_up).count();
         let n_voters = match self.failover {
@@ -238,7 +239,7 @@ impl SingleLeader {
         replicas.iter().map(|(replica, _)| replica).filter(returns).collect()
     }
 
-    /// The time for answers is over.
+    /// Handles the election timeout by counting the replies.
     pub(super) fn on_count(&self, replica: &mut Replica, number: u16, out: &mut Outbox<Self>) {
         let Some(canvass) = replica.canvass.filter(|canvass| canvass.number == number) else { return };
         if self.is_enough(&canvass) {
@@ -248,8 +249,8 @@ impl SingleLeader {
         self.pause(replica, out);
     }
 
-    /// Ends an election without a result. The next one comes after a pause by chance, so that two that hold elections
-    /// at the same time do not stand in each other's way for ever.
+    /// Abandons an election and schedules a retry after a random backoff, so that concurrent elections do not block
+    /// each other for ever.
     fn pause(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let timeout = self.failover.map_or(Tick::ZERO, |failover| failover.timeout);
         replica.canvass = None;
@@ -267,8 +268,8 @@ impl SingleLeader {
 
     fn elect(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let Some(Canvass { number, best, best_log, .. }) = replica.canvass.take() else { return };
-        // With a majority it promises its own term only now that it is won, since a term that nobody else has heard of
-        // is to depose nobody. So it has taken entries from the old leader meanwhile, and they count.
+        // With a majority, the initiator promises its own term only after winning, so that a term unknown to all others
+        // deposes no leader. It may therefore have accepted more entries from the old leader, and those count.
         replica.promised = replica.promised.max(number);
         let own_log = self.far(replica);
         let is_own = own_log > best_log || own_log == best_log && replica.id < best;
@@ -280,7 +281,7 @@ impl SingleLeader {
         }
     }
 
-    /// This replica is chosen.
+    /// Makes this replica the leader of term `number`.
     pub(super) fn on_promote(&self, replica: &mut Replica, number: u16, out: &mut Outbox<Self>) {
         let Some(Failover { majority, fencing, startup, .. }) = self.failover else { return };
         let term = Term { number, leader: replica.id };
@@ -296,7 +297,7 @@ impl SingleLeader {
 
 // Following.
 impl SingleLeader {
-    /// Tells all who leads.
+    /// Announces this replica's leadership to all others.
     pub(super) fn announce(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         out.peers().for_each(|peer| self.announce_to(replica, peer, out));
         self.arm(replica, out);
@@ -337,7 +338,7 @@ impl SingleLeader {
         out.send(term.leader, Message::Appended { term, upto: replica.log.len() });
     }
 
-    /// Discards what the leader's log does not have. It is in no later log either.
+    /// Discards the entries that the leader's log lacks. No later leader's log has them either.
     fn agree(&self, replica: &mut Replica, shape: &Shape, out: &mut Outbox<Self>) {
         let n_shared = replica.log.n_shared(shape);
         for (entry, index) in replica.log.cut(n_shared).into_iter().zip(n_shared + 1..) {
@@ -345,7 +346,7 @@ impl SingleLeader {
         }
     }
 
-    /// Somebody knows a newer term.
+    /// Handles a rejection that reveals a newer term.
     pub(super) fn on_stale(&self, replica: &mut Replica, term: Term, out: &mut Outbox<Self>) {
         let is_newer = term > replica.newest();
         replica.promised = replica.promised.max(term.number);
@@ -360,25 +361,25 @@ impl SingleLeader {
 }
 
 impl Replica {
-    /// The newest term that it knows of; one that it only took part in electing has no leader yet.
+    /// Returns the highest term known. A term whose election it only took part in has no leader yet.
     fn newest(&self) -> Term {
         self.term.max(Term { number: self.promised, leader: 0 })
     }
 
-    /// Whether it leads, or no ping of its is unanswered for half the time that makes it suspect its leader: when the
-    /// first follower does, the others have their doubts too.
+    /// Returns whether it is the leader, or has had no ping outstanding for more than half the timeout. By the time one
+    /// follower suspects the leader, the others have therefore stopped hearing from it too.
     fn hears_leader(&self, config: &SingleLeader) -> bool {
         let Some(Failover { ping, timeout, .. }) = config.failover else { return true };
         let n_open = u64::from(self.watch.n_pings - self.watch.answered);
         self.lead.is_some() || self.canvass.is_none() && !self.watch.is_pausing && 2 * n_open * ping.0 <= timeout.0
     }
 
-    /// Whether it neither leads nor holds an election.
+    /// Returns whether it is neither the leader nor running an election.
     fn is_idle(&self) -> bool {
         self.lead.is_none() && self.canvass.is_none()
     }
 
-    /// Follows that leader from now on, or leads if it is the one.
+    /// Adopts a term and its leader, which may be this replica.
     fn follow(&mut self, term: Term) {
         self.term = term;
         self.promised = self.promised.max(term.number);
@@ -388,7 +389,7 @@ impl Replica {
     }
 
     pub(super) fn on_pong(&mut self, from: u8, number: u32) {
-        // After a crash pings are counted anew, and an answer to an older one may still come.
+        // Ping numbers restart after a crash, and a reply to an earlier ping may still arrive.
         if from == self.term.leader && number <= self.watch.n_pings {
             self.watch.answered = self.watch.answered.max(number);
         }
@@ -396,7 +397,7 @@ impl Replica {
 }
 
 impl Watch {
-    /// Expects no answer to what was sent so far.
+    /// Stops waiting for replies to the pings sent so far.
     fn forgive(&mut self) {
         self.answered = self.n_pings;
     }

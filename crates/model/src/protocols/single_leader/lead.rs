@@ -1,10 +1,10 @@
-//! Leading: one thing after another, the effect first and the answer when enough followers hold it.
+//! The leader: executes requests serially, applying each write at once and responding when enough followers have it.
 //!
-//! A leader that is busy with a write for `service` lets all else wait, the pings of its followers too: under a load
-//! spike it looks as if it were down. Who waits for a follower does not stand in the way of others: writes are answered
-//! in the order of the log, and a read sees what is not yet acknowledged.
+//! While the leader spends `service` on a write, everything else queues, including followers' pings, so a load spike
+//! makes it look dead. Waiting for acknowledgements does not block other requests. Writes are answered in log order,
+//! and reads see unacknowledged writes.
 //!
-//! A replica that was chosen as a cold standby starts up first. Requests that reach it meanwhile wait.
+//! A promoted cold standby starts up first, and queues the requests that arrive in the meantime.
 
 use std::collections::VecDeque;
 
@@ -15,42 +15,42 @@ use crate::ids::{OpId, Word};
 use crate::protocol::{Answer, Origin, Outbox, Request};
 use crate::tick::Tick;
 
-/// What a leader has in hand; all of it is lost in a crash, and when another one takes over.
+/// A leader's volatile state, lost on a crash or when it steps down.
 #[derive(Clone, Debug)]
 pub struct Lead {
-    /// Whether it was chosen, and not only restarted.
+    /// Whether it was just elected, rather than restarted.
     pub is_new: bool,
-    /// Whether it has started up.
+    /// Whether it has finished starting up.
     pub is_ready: bool,
-    /// The write that it is doing.
+    /// The write in service.
     busy: Option<Request>,
     queue: VecDeque<Job>,
-    /// Writes that too few followers hold, by index.
+    /// Writes awaiting acknowledgements, in log order.
     pending: Vec<Pending>,
-    /// For each replica what it is known to hold; nothing is known of one that has not said that it follows.
+    /// Each follower's replication progress, which is unknown until it acknowledges this leader.
     pub followers: Vec<Progress>,
-    /// Whether a timer is set to send again.
+    /// Whether the retransmission timer is set.
     pub is_armed: bool,
 }
 
-/// How far a follower is.
+/// A leader's view of one follower's log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
-    /// Up to which index it holds the log.
+    /// Highest index that the follower is known to store.
     pub held: Option<u32>,
-    /// Up to which index entries were sent.
+    /// Highest index sent.
     pub sent: u32,
 }
 
-/// What waits its turn.
+/// An item in the leader's queue.
 #[derive(Clone, Debug)]
 enum Job {
     Request(Request),
-    /// A ping, or the question how long the log is, and who asks.
+    /// A `Ping` or `Canvass`, with its sender.
     Inquiry(u8, Message),
 }
 
-/// A write whose client waits for an answer.
+/// A write whose response awaits acknowledgements.
 #[derive(Clone, Debug)]
 struct Pending {
     index: u32,
@@ -62,7 +62,7 @@ struct Pending {
 }
 
 impl SingleLeader {
-    /// Leads again after a restart, or for the first time.
+    /// Takes up leadership at the start of the run or after a restart.
     pub(super) fn resume(&self, replica: &mut Replica, is_first: bool, out: &mut Outbox<Self>) {
         self.catch_up(replica, out);
         let held = is_first.then_some(0);
@@ -73,7 +73,7 @@ impl SingleLeader {
         self.start_serving(replica, out);
     }
 
-    /// Leads in a new term, which the replica is in already.
+    /// Takes up leadership of a new term, which the replica has already entered.
     pub(super) fn take_over(&self, replica: &mut Replica, startup: Tick, out: &mut Outbox<Self>) {
         self.catch_up(replica, out);
         replica.lead = Some(Lead::new(true, Progress::default(), out.n_replicas));
@@ -99,7 +99,7 @@ impl SingleLeader {
         }
     }
 
-    /// Leads no more. Who waits for an answer or waits its turn here waits in vain.
+    /// Steps down. Pending and queued requests are dropped without a response.
     pub(super) fn step_down(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         if replica.lead.take().is_some_and(|lead| lead.is_ready) {
             out.follow();
@@ -113,7 +113,7 @@ impl SingleLeader {
         }
     }
 
-    /// A ping or a canvass arrives, and waits its turn if the replica is busy.
+    /// Handles a `Ping` or `Canvass`, which queues if the leader is busy.
     pub(super) fn on_inquiry(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Self>) {
         match replica.lead.as_mut().filter(|lead| lead.is_ready && lead.busy.is_some()) {
             Some(lead) => lead.queue.push_back(Job::Inquiry(from, message.clone())),
@@ -121,7 +121,7 @@ impl SingleLeader {
         }
     }
 
-    /// Does what waits, up to the next write that takes its time.
+    /// Processes the queue until it reaches a write that takes service time.
     fn work(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         while let Some(lead) = replica.lead.as_mut().filter(|lead| lead.is_ready && lead.busy.is_none()) {
             match lead.queue.pop_front() {
@@ -146,13 +146,13 @@ impl SingleLeader {
         }
     }
 
-    /// Puts a write at the end of the log and sends it to the followers.
+    /// Appends a write to the log and sends it to the followers.
     fn execute(&self, replica: &mut Replica, request: Request, out: &mut Outbox<Self>) {
         let Request { op, client, key, action, .. } = request;
         let found = replica.log.read(key).map(|(seen, _)| seen);
         let value = action.apply(found.as_ref().map(|found| &found.value));
         replica.origins.push(Origin::on(op, found.iter().map(|found| found.write)));
-        // It tells what it found even for a write that replaces it: the log has one order, and this is its place.
+        // Report the previous value even for an overwrite, because the log's total order makes it well defined.
         let seen = found.into_iter().collect();
         let outcome = if value.is_some() { Outcome::Done(seen) } else { Outcome::Declined(seen) };
         let entry = Entry { term: replica.term, op, client, key, value: value.clone() };
@@ -166,7 +166,7 @@ impl SingleLeader {
         self.answer_held(replica, out);
     }
 
-    /// Answers the writes that enough followers hold.
+    /// Responds to the writes that enough followers have acknowledged.
     pub(super) fn answer_held(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let Some(lead) = &mut replica.lead else { return };
         let n_needed = usize::from(self.acks.min(self.n - 1));

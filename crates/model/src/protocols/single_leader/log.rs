@@ -1,68 +1,67 @@
-//! The log of a replica: the entries in order, what is applied of them, and where two logs part.
+//! A replica's log: its entries, which of them are applied, and where it diverges from another log.
 //!
-//! An entry is known by its index, from 1, and by the term that made it. A term has one leader, and that one never
-//! changes an entry of its own term; so two logs that agree on the term at an index agree on all up to there (Ongaro
-//! and Ousterhout, "In search of an understandable consensus algorithm", 2014, call this log matching). It holds with
-//! fencing only: without it, each replica keeps at an index what came first.
+//! An entry is identified by its index, from 1, and its term. A term has one leader, which never changes an entry of
+//! its own term, so two logs with the same term at an index are identical up to there. This is Log Matching (Ongaro and
+//! Ousterhout, "In search of an understandable consensus algorithm", 2014). It holds only with fencing; without it,
+//! each replica keeps the first entry that it received at an index.
 
 use crate::history::{Seen, Value};
 use crate::ids::{OpId, Word};
 use crate::protocol::Holding;
 
-/// The reign of a leader. Elections count up; two that were held at the same time apart from each other may have the
-/// same number, so that the leader belongs to the term.
+/// A leader's term. Elections on different sides of a partition may choose the same number, so the leader is part of
+/// the term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Term {
-    /// From 1.
+    /// Starts at 1.
     pub number: u16,
     pub leader: u8,
 }
 
-/// A place in the log: what one operation made.
+/// A log entry: the effect of one write.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
     pub term: Term,
     pub op: OpId,
     pub client: u8,
     pub key: Word,
-    /// None for a withdrawal that was declined, which is kept so that a copy of it is known.
+    /// `None` for a declined withdrawal, which is logged so that duplicates are recognised.
     pub value: Option<Value>,
 }
 
 impl Entry {
-    /// What it made, as the entry with that index.
+    /// Returns the value that this entry, at `index`, stores.
     pub(super) fn holding(&self, index: u32) -> Option<Holding> {
         let about = format!("entry {index}, term {}", self.term.number);
         Some(Holding { key: self.key, value: self.value.clone()?, write: self.op, about, is_hint: false })
     }
 }
 
-/// How far an entry has come.
+/// An entry's progress towards being applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Stage {
     Received,
-    /// Its lag is over, and one before it has to be applied first.
+    /// Its lag has elapsed, but an earlier entry must be applied first.
     Applicable,
     Applied,
 }
 
-/// For each term in a log, in order, the index of its last entry.
+/// The last index of each term in a log, in order.
 pub type Shape = [(Term, u32)];
 
-/// The entries of a replica.
 #[derive(Clone, Debug, Default)]
 pub struct Log {
     entries: Vec<Entry>,
-    /// For each entry.
+    /// Parallel to `entries`.
     stages: Vec<Stage>,
-    /// How many entries are applied before the first that is not.
+    /// Length of the fully applied prefix.
     n_applied: usize,
-    /// For each key, in order, the index of the last entry that is applied and has a value.
+    /// For each key, in sorted order, the index of the last applied entry with a value.
     served: Vec<(Word, u32)>,
 }
 
 impl Log {
-    /// The number of entries, which is the index of the last one.
+    /// Returns the number of entries, which is also the last index.
     pub fn len(&self) -> u32 {
         self.entries.len() as u32
     }
@@ -71,44 +70,43 @@ impl Log {
         self.entries.get((index as usize).checked_sub(1)?)
     }
 
-    /// The entries from an index on, at most so many.
+    /// Returns up to `n_max` entries starting at index `first`.
     pub fn part(&self, first: u32, n_max: usize) -> &[Entry] {
         let from = (first as usize - 1).min(self.entries.len());
         &self.entries[from..self.entries.len().min(from + n_max)]
     }
 
-    /// The entries in order, and whether each is applied.
+    /// Returns the entries in order, each with whether it is applied.
     pub fn entries(&self) -> impl Iterator<Item = (&Entry, bool)> {
         self.entries.iter().zip(self.stages.iter().map(|stage| *stage == Stage::Applied))
     }
 
-    /// Puts an entry at the end.
+    /// Appends an entry.
     pub fn push(&mut self, entry: Entry) {
         self.entries.push(entry);
         self.stages.push(Stage::Received);
     }
 
-    /// The term of the last entry.
     pub fn last_term(&self) -> Option<Term> {
         self.entries.last().map(|entry| entry.term)
     }
 
-    /// Whether the operation is in the log, or a later one of the same client.
+    /// Returns whether the log contains this operation or a later one from the same client.
     pub fn is_beyond(&self, client: u8, op: OpId) -> bool {
         self.entries.iter().rev().find(|entry| entry.client == client).is_some_and(|entry| entry.op >= op)
     }
 
-    /// What each entry made, whether it is applied or not.
+    /// Returns the value of every entry, applied or not.
     pub fn holdings(&self) -> impl Iterator<Item = Holding> {
         self.entries.iter().zip(1..).filter_map(|(entry, index)| entry.holding(index))
     }
 
-    /// For each key, in order, the entry whose value is served.
+    /// Returns each key, in sorted order, with the index of the entry that reads return.
     pub fn served(&self) -> &[(Word, u32)] {
         &self.served
     }
 
-    /// The value that is served under a key, and the index of its entry.
+    /// Returns a key's applied value and the index of its entry.
     pub fn read(&self, key: Word) -> Option<(Seen, u32)> {
         let at = self.served.binary_search_by_key(&key, |(known, _)| *known).ok()?;
         let index = self.served[at].1;
@@ -116,19 +114,20 @@ impl Log {
         Some((Seen { value: entry.value.clone()?, write: entry.op }, index))
     }
 
-    /// Whether an entry is applied; true for index 0, before which there is none.
+    /// Returns whether an entry is applied. Index 0 counts as applied.
     pub fn is_applied(&self, index: u32) -> bool {
         index == 0 || self.stages.get(index as usize - 1) == Some(&Stage::Applied)
     }
 
-    /// The lag of an entry is over.
+    /// Records that an entry's lag has elapsed.
     pub fn ripen(&mut self, index: u32) {
         if let Some(stage @ Stage::Received) = self.stages.get_mut(index as usize - 1) {
             *stage = Stage::Applicable;
         }
     }
 
-    /// An entry whose lag is over, and before which none has to be applied: none at all, or none of its key.
+    /// Returns an applicable entry that is not blocked by an earlier one (with `is_per_key`, an earlier one for the
+    /// same key).
     pub fn applicable(&self, is_per_key: bool) -> Option<u32> {
         let is_free = |at: &usize| {
             let blocks = |earlier: usize| {
@@ -141,12 +140,12 @@ impl Log {
         ripe.take(if is_per_key { usize::MAX } else { 1 }).find(is_free).map(|at| at as u32 + 1)
     }
 
-    /// Whether all entries up to an index are applied.
+    /// Returns whether all entries up to `index` are applied.
     pub fn is_all_applied(&self, index: u32) -> bool {
         self.n_applied >= index as usize
     }
 
-    /// Applies an entry: it is served from now on.
+    /// Applies an entry, which makes it visible to reads.
     pub fn apply(&mut self, index: u32) {
         self.stages[index as usize - 1] = Stage::Applied;
         while self.stages.get(self.n_applied) == Some(&Stage::Applied) {
@@ -166,12 +165,12 @@ impl Log {
         }
     }
 
-    /// The entries that are not applied.
+    /// Returns the indices of the unapplied entries.
     pub fn unapplied(&self) -> Vec<u32> {
         (self.n_applied as u32 + 1..=self.len()).filter(|index| !self.is_applied(*index)).collect()
     }
 
-    /// The last index of each term.
+    /// Returns the last index of each term.
     pub fn shape(&self) -> Vec<(Term, u32)> {
         let mut shape: Vec<(Term, u32)> = Vec::new();
         for (entry, index) in self.entries.iter().zip(1..) {
@@ -183,14 +182,14 @@ impl Log {
         shape
     }
 
-    /// How many entries this log shares with another one of that shape.
+    /// Returns the length of the prefix shared with a log that has these term ends.
     pub fn n_shared(&self, shape: &Shape) -> u32 {
         let term_at = |index: u32| shape.iter().find(|(_, last)| index <= *last).map(|(term, _)| *term);
         let is_same = |index: &u32| self.get(*index).map(|entry| entry.term) == term_at(*index);
         (1..=self.len()).rev().find(is_same).unwrap_or(0)
     }
 
-    /// Forgets the entries after an index, and what they had changed. Returns them.
+    /// Truncates the log to `len` entries, undoes the effects of the removed ones and returns them.
     pub fn cut(&mut self, len: u32) -> Vec<Entry> {
         let dropped = self.entries.split_off(len as usize);
         self.stages.truncate(len as usize);

@@ -1,4 +1,4 @@
-//! What replicas send each other and what they note: the words of the trace.
+//! Messages and log notes of single-leader replication.
 
 use std::fmt;
 use std::rc::Rc;
@@ -11,27 +11,27 @@ use crate::protocol::Request;
 use crate::scenario::ms;
 use crate::tick::Tick;
 
-/// What replicas send each other.
+/// A message between replicas.
 #[derive(Clone, Debug)]
 pub enum Message {
-    /// What a client asked somebody who does not lead.
+    /// A client request, forwarded to the leader.
     Forward {
         request: Rc<Request>,
-        /// How often it was passed on.
+        /// Number of times it has been forwarded.
         n_hops: u8,
     },
-    /// Entries of the leader's log, the first of them with this index.
+    /// Log entries starting at index `first`.
     Append {
         term: Term,
         first: u32,
         entries: Rc<[Entry]>,
     },
-    /// All up to this index is held; said to the leader of that term.
+    /// Cumulative acknowledgement up to index `upto`, for the leader of `term`.
     Appended {
         term: Term,
         upto: u32,
     },
-    /// Are you there? From a follower in that term.
+    /// A health check from a follower in `term`.
     Ping {
         term: Term,
         number: u32,
@@ -39,33 +39,34 @@ pub enum Message {
     Pong {
         number: u32,
     },
-    /// How far is your log? For the election in that term.
+    /// Election request: asks for the receiver's log position, for the term with this number.
     Canvass {
         number: u16,
     },
+    /// The reply to `Canvass`: the log's last term and length.
     Position {
         number: u16,
         last: Option<Term>,
         len: u32,
     },
-    /// You are chosen.
+    /// Promotes the receiver to leader of the term with this number.
     Promote {
         number: u16,
     },
-    /// I lead, and this is my log: the last index of each term in it.
+    /// Announces a leader. `shape` is the last index of each term in its log.
     NewLeader {
         term: Term,
         shape: Rc<Shape>,
-        /// Whether it was chosen, and not only restarted.
+        /// Whether it was just elected, rather than restarted.
         is_new: bool,
     },
-    /// That was of an older term than this one.
+    /// Fencing: rejects a message whose term is older than `term`.
     Stale {
         term: Term,
     },
 }
 
-/// What a replica decided.
+/// A replica's decision, for the event log.
 #[derive(Clone, Debug)]
 pub enum Note {
     Writes {
@@ -80,13 +81,13 @@ pub enum Note {
     Applies {
         entry: Entry,
         index: u32,
-        /// Whether an earlier entry is not applied yet.
+        /// Whether an earlier entry is still unapplied.
         is_early: bool,
     },
     CatchesUp {
         n_entries: u32,
     },
-    /// A read, for the entry that its client has seen.
+    /// A read is waiting for the entry that its client has already seen.
     Waits {
         key: Word,
         index: u32,
@@ -95,7 +96,7 @@ pub enum Note {
         key: Word,
         action: Command,
     },
-    /// An index that is taken by another entry.
+    /// An entry was ignored because its index already holds a different one.
     Keeps {
         index: u32,
         held: Entry,
@@ -110,9 +111,9 @@ pub enum Note {
         n_answers: u8,
         n_needed: u8,
     },
-    /// Somebody else holds an election in vain.
+    /// The replica ignored an election because it still hears from the leader.
     HearsLeader {
-        /// None if this replica leads.
+        /// `None` if this replica is the leader.
         leader: Option<u8>,
         from: u8,
     },
@@ -124,7 +125,7 @@ pub enum Note {
     },
     StepsDown {
         number: u16,
-        /// Who leads in that term, if it is known.
+        /// The leader of that term, if known.
         leader: Option<u8>,
     },
     Follows {
@@ -140,7 +141,7 @@ pub enum Note {
     },
 }
 
-/// `x=1`; or `x unchanged`, after a withdrawal that was declined.
+/// Displays `x=1`, or `x unchanged` for a declined withdrawal.
 struct Pair<'a>(Word, Option<&'a Value>);
 
 impl fmt::Display for Pair<'_> {
@@ -152,7 +153,7 @@ impl fmt::Display for Pair<'_> {
     }
 }
 
-/// `write x=1`, as in a step.
+/// Displays a command in the scenario notation: `write x=1`.
 struct Asked<'a>(Word, &'a Command);
 
 impl fmt::Display for Asked<'_> {
@@ -168,7 +169,7 @@ impl fmt::Display for Asked<'_> {
     }
 }
 
-/// `1 entry`, `2 entries`.
+/// Displays `1 entry` or `2 entries`.
 struct Entries(u32);
 
 impl fmt::Display for Entries {

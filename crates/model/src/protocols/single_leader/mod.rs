@@ -1,27 +1,27 @@
-//! Single-leader replication: one replica takes all writes, in one order, and the others copy its log (Kleppmann,
-//! "Designing Data-Intensive Applications", 2017, chapter 5).
+//! Single-leader replication: one replica orders all writes, and the others copy its log (Kleppmann, "Designing
+//! Data-Intensive Applications", 2017, chapter 5).
 //!
-//! A client may ask any replica. What has to be done by the leader is forwarded to it: every write, and the reads that
-//! [`Reads`] sends there. The leader puts the write at the end of its *log*, has its effect at once, and answers the
-//! client when `acks` followers have said that they hold the entry: none of them is *asynchronous* replication, all of
-//! them *synchronous*, and one or a few *semi-synchronous* ([`lead`], [`replicate`]). A follower that holds an entry
-//! applies it some time later; until then its reads return what is old, which is the *replication lag* ([`reads`]).
+//! A client may contact any replica. Writes, and the reads that [`Reads`] selects, are forwarded to the leader. The
+//! leader appends a write to its *log*, applies it immediately, and responds once `acks` followers have acknowledged
+//! the entry. With none, replication is *asynchronous*; with all, *synchronous*; in between, *semi-synchronous*
+//! (`lead.rs`, `replicate.rs`). A follower applies an entry some time after receiving it, and serves stale reads during
+//! this *replication lag* (`reads.rs`).
 //!
-//! When the leader does not answer pings in time, the followers choose another one, and clients' requests go there: the
-//! *failover* ([`failover`]). Each leader has a [`Term`]; with *fencing* everybody refuses what an earlier term sends.
+//! If the leader does not answer pings in time, the followers elect another and requests go there ([`Failover`]). Each
+//! leader has a [`Term`]. With *fencing*, replicas reject messages from older terms.
 //!
-//! **What is durable.** The log, what was applied of it, the leader and term that a replica follows, and the newest
-//! term in which it took part in an election. A crash loses who waits for an answer, and what waits its turn.
+//! **Durable state:** the log, which entries are applied, the current leader and term, and the highest term in whose
+//! election the replica took part. A crash loses pending and queued requests.
 //!
-//! **At most once.** A leader does nothing for an operation of a client that has the same or a later one in the log. So
-//! copies of a request change nothing, and are not answered a second time.
+//! **At-most-once execution.** A leader ignores an operation if its log already has the same or a later one from that
+//! client. A duplicate request therefore has no effect and gets no second response.
 //!
-//! **What may surprise.** A write that too few followers hold is not rolled back: its client gives up, and it stays in
-//! the log. The leader's own reads return writes that no follower holds yet. A request that was forwarded to a leader
-//! which is down is lost, and its client waits in vain: nobody asks a second time.
+//! **Caveats.** A write with too few acknowledgements is not rolled back: its client times out, but it stays in the
+//! log. Reads on the leader return writes that no follower has yet. A request forwarded to a crashed leader is lost and
+//! not retried.
 //!
-//! Left out: snapshots and the trimming of logs, changes of the membership, transactions over several keys, and clients
-//! that find the new leader by themselves (service discovery).
+//! Not modelled: snapshots and log compaction, membership changes, multi-key transactions, and clients that discover
+//! the new leader themselves (service discovery).
 
 mod apply;
 mod batched;
@@ -46,84 +46,85 @@ use failover::{Canvass, Watch};
 use lead::Lead;
 use log::Log;
 
-/// The protocol's configuration.
+/// Configuration of single-leader replication.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct SingleLeader {
-    /// Replicas, 2 to 6, all that the run has; `r0` leads at the start.
+    /// Number of replicas, 2 to 6. Must equal the run's number of replicas. `r0` is the initial leader.
     pub n: u8,
-    /// How many followers must hold a write before its client is answered, 0 to `n − 1`.
+    /// Number of follower acknowledgements that a write waits for, 0 to `n − 1`.
     pub acks: u8,
-    /// How long after a follower has received an entry its reads see it.
+    /// Replication lag: the time from a follower receiving an entry to its reads seeing it.
     pub lag: Latency,
     pub apply: Apply,
     pub reads: Reads,
-    /// How another leader is chosen; none if `r0` leads for ever.
+    /// Failover settings; with `None`, `r0` is always the leader.
     pub failover: Option<Failover>,
-    /// How long the leader is busy with one write. Whatever else it is asked waits its turn, pings too; 0 for no time.
+    /// The leader's service time per write, or 0 for none. Everything else, including pings, queues behind it.
     pub service: Tick,
-    /// How often the leader sends again what has not been acknowledged; at least a millisecond.
+    /// Retransmission interval for unacknowledged entries; at least 1 ms.
     pub retry: Tick,
 }
 
-/// In which order a follower applies what it has received.
+/// The order in which a follower applies entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Apply {
-    /// In the order of the log.
+    /// Log order.
     InOrder,
-    /// Each key's entries in the order of the log, and no order between keys.
+    /// Log order within each key, and no order across keys.
     PerKey,
 }
 
-/// A replica.
+/// A replica's state.
 #[derive(Clone, Debug)]
 pub struct Replica {
     id: u8,
     /// Durable.
     log: Log,
-    /// Durable: the leader that it follows, or that it is, and its term.
+    /// Durable: the current term and its leader, which may be this replica.
     term: Term,
-    /// Durable: the newest term in whose election it took part.
+    /// Durable: the highest term in whose election it took part.
     promised: u16,
     /// Durable: whether it has been up before.
     has_started: bool,
-    /// Entries that arrived before those in front of them, by index.
+    /// Entries that arrived out of order, with their indices.
     ahead: Vec<(u32, Entry)>,
-    /// What it does as the leader, if it leads.
+    /// Leader state, if it is the leader.
     lead: Option<Lead>,
     watch: Watch,
-    /// The election that it holds.
+    /// The election that it is running.
     canvass: Option<Canvass>,
-    /// Reads that wait for an entry to be applied.
+    /// Reads waiting for an entry to be applied.
     waiting: Vec<Request>,
-    /// For the checks: what each write was made from that it has taken as the leader.
+    /// Provenance of the writes that it accepted as leader, for the checks.
     origins: Vec<Origin>,
 }
 
-/// What a timer is for. Those of a leader name its term, since it may have been deposed and chosen again meanwhile.
+/// A timer of single-leader replication. A leader's timers carry its term, because it may be deposed and re-elected
+/// before they fire.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// A follower has come to the end of the lag of the entry with this index, which that term made.
+    /// The replication lag of the entry with this index and term has elapsed.
     Apply(u32, Term),
-    /// The leader is done with a write.
+    /// The service time of the current write has elapsed.
     Served(Term),
-    /// Time to send again what was in the log when the timer was set, up to this index.
+    /// Time to retransmit entries up to this index, which was the end of the log when the timer was set.
     Resend(Term, u32),
-    /// The new leader has started up.
+    /// The new leader has finished starting up.
     Ready(Term),
     /// Time to ping the leader.
     Ping,
-    /// The ping of that number should have been answered.
+    /// Timeout of the ping with this sequence number.
     Unanswered(u32),
-    /// Time to count the answers of the election in that term.
+    /// Time to count the replies to the election for this term.
     Count(u16),
-    /// The pause after an election without a result is over; so many pings were sent before it.
+    /// The backoff after a failed election has elapsed. Holds the number of pings sent before it.
     TryAgain(u32),
 }
 
 impl SingleLeader {
-    /// `n` replicas, asynchronous, without lag and without failover; reads are answered by whoever is asked.
+    /// Creates `n` replicas with asynchronous replication, no lag and no failover. Any replica serves reads.
     pub fn new(n: u8) -> SingleLeader {
         SingleLeader {
             n,
@@ -137,24 +138,24 @@ impl SingleLeader {
         }
     }
 
-    /// Whether older terms are refused.
+    /// Returns whether messages from older terms are rejected.
     fn has_fencing(&self) -> bool {
         self.failover.is_none_or(|failover| failover.fencing)
     }
 }
 
 impl Replica {
-    /// The entries of its log in order, from index 1, and whether its reads see each.
+    /// Returns the log entries from index 1, each with whether it is applied.
     pub fn entries(&self) -> impl Iterator<Item = (&Entry, bool)> {
         self.log.entries()
     }
 
-    /// The newest entries of its log, the last one first.
+    /// Returns the log entries, newest first.
     pub fn newest_entries(&self) -> impl Iterator<Item = &Entry> {
         (1..=self.log.len()).rev().filter_map(|index| self.log.get(index))
     }
 
-    /// The term in which it leads, if it leads and has started up.
+    /// Returns the term in which this replica is leader, if it is and has finished starting up.
     pub fn leads(&self) -> Option<Term> {
         self.lead.as_ref().filter(|lead| lead.is_ready).map(|_| self.term)
     }

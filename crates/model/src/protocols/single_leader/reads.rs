@@ -1,36 +1,35 @@
-//! Reads: who answers them, and what a client may see under replication lag.
+//! Read routing, and the anomalies that replication lag causes.
 //!
-//! A follower answers from what it has applied. So a client may miss what it has just written, see something new and
-//! then, at another replica, something older, or see an effect before its cause. Three remedies are here: all reads go
-//! to the leader, those of keys that the client has written itself go there, or a replica answers once it has applied
-//! what the client has seen. For the last, a client's session keeps for each key the index of the newest entry that it
-//! was told of; indices start again from less if a failover discards entries. To ask the same replica every time is the
-//! client's affair ([`Routing`](crate::world::Routing)).
+//! A follower serves what it has applied. A client may therefore miss its own write, see a new value and then an older
+//! one on another replica, or see an effect before its cause. Three remedies are implemented: read everything from the
+//! leader, read the keys that the client has written from the leader, or wait until the replica has applied what the
+//! client has seen. For the last, the client's session keeps the highest log index seen per key; indices can go back if
+//! a failover discards entries. Sticky sessions are a client-side remedy ([`Routing`](crate::world::Routing)).
 
 use super::{Message, Note, Replica, SingleLeader};
 use crate::history::{Command, Outcome};
 use crate::protocol::{Answer, Outbox, Request};
 use crate::version::{Dot, VersionVector};
 
-/// How often a request is passed on: to the leader, and once more if that has been replaced.
+/// Maximum number of forwards: to the leader, and once more if it has been replaced.
 const HOPS_MAX: u8 = 2;
 
-/// Who answers reads.
+/// The policy for which replica serves a read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Reads {
-    /// Whoever is asked, from what it has applied.
+    /// The replica contacted, from its applied state.
     Any,
-    /// The leader.
+    /// Always the leader.
     Leader,
-    /// The leader if the client has written the key itself, whoever is asked otherwise.
+    /// The leader if the client has written the key, and otherwise the replica contacted.
     OwnFromLeader,
-    /// Whoever is asked, once it has applied what the client has written and read of the key.
+    /// The replica contacted, once it has applied everything that the client has written or read under the key.
     WaitForVersion,
 }
 
 impl SingleLeader {
-    /// A request arrives, from a client or passed on by another replica.
+    /// Serves or forwards a request from a client or another replica.
     pub(super) fn take(&self, replica: &mut Replica, request: &Request, n_hops: u8, out: &mut Outbox<Self>) {
         if replica.lead.is_some() {
             return self.enqueue(replica, request, out);
@@ -55,7 +54,7 @@ impl SingleLeader {
         is_read_there || request.action.is_write()
     }
 
-    /// Answers a read from what is applied here, as soon as the client's promise allows.
+    /// Serves a read from the applied state, or queues it until the client's session guarantee can be met.
     pub(super) fn read(&self, replica: &mut Replica, request: &Request, out: &mut Outbox<Self>) {
         if self.must_wait(replica, request) {
             out.note(Note::Waits { key: request.key, index: request.context.count(0).into() });
@@ -64,7 +63,7 @@ impl SingleLeader {
         answer_read(replica, request, out);
     }
 
-    /// Answers the reads that have waited for what is applied now.
+    /// Serves the queued reads whose entries are now applied.
     pub(super) fn answer_waiting(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         for request in std::mem::take(&mut replica.waiting) {
             match self.must_wait(replica, &request) {
@@ -86,7 +85,7 @@ fn answer_read(replica: &Replica, request: &Request, out: &mut Outbox<SingleLead
     out.answer(request.client, Answer { op: request.op, outcome, context: version(index) });
 }
 
-/// What a client's session keeps of an entry: its index, counted where a version vector counts writes.
+/// Encodes a log index as a client's causal context, in the first slot of a version vector.
 pub(super) fn version(index: u32) -> VersionVector {
     let mut vector = VersionVector::default();
     vector.insert(Dot { replica: 0, counter: index.min(u16::MAX.into()) as u16 });

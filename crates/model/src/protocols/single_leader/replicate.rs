@@ -1,25 +1,24 @@
-//! Shipping the log: entries in order to every follower, and again what is not acknowledged.
+//! Log shipping: sends entries to every follower in order and retransmits unacknowledged ones.
 //!
-//! A follower keeps entries in the order of the log. One that arrives before those in front of it waits; so a message
-//! that overtakes another costs nothing, and one that is lost is sent again after `retry`. `Appended 3` says that all
-//! up to the third entry are held.
+//! A follower stores entries in log order and buffers those that arrive early, so reordering is harmless. Lost messages
+//! are retransmitted after `retry`. Acknowledgements are cumulative: `Appended 3` covers the first three entries.
 //!
-//! A follower that is far behind gets one batch after the other, each when it has acknowledged the one before.
+//! A follower that is far behind gets one batch at a time, each after it has acknowledged the previous one.
 //!
-//! With fencing an entry is taken from the leader of the newest known term only, and after its announcement, which
-//! makes the logs agree ([`failover`](super::failover)). Without it, any leader's entry is taken, and where two leaders
-//! have filled the same index, what came first stays: the logs differ there for ever.
+//! With fencing, entries are accepted only from the leader of the highest known term, and only after its announcement
+//! has reconciled the logs ([`failover`](super::failover)). Without fencing, any leader's entries are accepted. If two
+//! leaders fill the same index, the first entry to arrive stays and the logs diverge permanently.
 
 use std::rc::Rc;
 
 use super::{Entry, Message, Note, Replica, SingleLeader, Term, Timer};
 use crate::protocol::Outbox;
 
-/// The most entries of a message.
+/// Maximum number of entries per message.
 const BATCH_MAX: usize = 32;
 
 impl SingleLeader {
-    /// Sends the newest entry to all followers that have been sent those before it.
+    /// Sends the newest entry to every follower that has been sent all earlier ones.
     pub(super) fn ship(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let (term, index) = (replica.term, replica.log.len());
         let entries: Rc<[Entry]> = replica.log.part(index, 1).into();
@@ -34,7 +33,7 @@ impl SingleLeader {
         self.arm(replica, out);
     }
 
-    /// Sends a follower what comes after what it was sent.
+    /// Sends a follower its next batch of entries.
     fn send_batch(&self, replica: &mut Replica, peer: u8, out: &mut Outbox<Self>) {
         let Some(lead) = &mut replica.lead else { return };
         let progress = &mut lead.followers[usize::from(peer)];
@@ -44,7 +43,7 @@ impl SingleLeader {
         out.send(peer, Message::Append { term: replica.term, first, entries });
     }
 
-    /// Sets the timer to send again, if something is not acknowledged.
+    /// Sets the retransmission timer if any entry is unacknowledged.
     pub(super) fn arm(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let len = replica.log.len();
         let Some(lead) = &mut replica.lead else { return };
@@ -55,7 +54,8 @@ impl SingleLeader {
         }
     }
 
-    /// Sends again what was in the log when the timer was set, and the announcement to who has not answered it.
+    /// Retransmits entries up to `upto`, and repeats the leader announcement to followers that have not acknowledged
+    /// it.
     pub(super) fn resend(&self, replica: &mut Replica, term: Term, upto: u32, out: &mut Outbox<Self>) {
         for peer in out.peers() {
             let Some(lead) = replica.lead.as_mut().filter(|_| replica.term == term) else { return };
@@ -73,7 +73,7 @@ impl SingleLeader {
         self.arm(replica, out);
     }
 
-    /// A leader sends entries, the first of them with this index.
+    /// Handles entries from a leader, starting at index `first`.
     pub(super) fn on_append(
         &self,
         replica: &mut Replica,
@@ -109,7 +109,7 @@ impl SingleLeader {
         }
     }
 
-    /// A follower holds the log up to an index.
+    /// Handles a follower's acknowledgement up to `upto`.
     pub(super) fn on_appended(&self, replica: &mut Replica, from: u8, term: Term, upto: u32, out: &mut Outbox<Self>) {
         let len = replica.log.len();
         let Some(lead) = replica.lead.as_mut().filter(|_| replica.term == term) else { return };

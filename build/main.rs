@@ -1,7 +1,7 @@
-//! Turns `content/` into typed data: an index inside the program, the words in files beside it. A fault in an author's
-//! file stops the build with its file, line and fix.
+//! Build script. Compiles `content/` into a Rust index and text bundles. An error in a content file fails the build
+//! with its file, line and fix.
 //!
-//! A release of the program for a desktop also gets the whole site into itself ([`site`]).
+//! A native release build also embeds the whole site in the CLI binary (see [`site`]).
 
 mod site;
 
@@ -14,7 +14,7 @@ fn main() -> ExitCode {
     let (root, out_dir) = (folder("CARGO_MANIFEST_DIR"), folder("OUT_DIR"));
     if env::var_os("CARGO_FEATURE_SPLIT").is_some() && env::var("CARGO_CFG_TARGET_ARCH").is_ok_and(|it| it == "wasm32")
     {
-        // The splitter follows what refers to what by the linker's own notes.
+        // The wasm splitter builds its reference graph from the linker's relocations.
         println!("cargo::rustc-link-arg-bins=--emit-relocs");
     }
     let done = content(&root, &out_dir).and_then(|()| site::put_into(&out_dir, &root).map_err(|problem| vec![problem]));

@@ -1,22 +1,21 @@
-//! The site inside the installed program, so that it needs no other file and no network.
+//! Embeds the built site in the installed CLI, so that it needs no other files and no network.
 //!
-//! It is what `cargo xtask build` writes, made in a copy of the source: the folder of the source may belong to cargo.
-//! In a development build the program has no site, and `cargo run` serves the one of the source.
+//! The site is the output of `cargo xtask build`, run in a copy of the source because the source folder may belong to
+//! Cargo. Debug builds embed no site, and `cargo run` serves the one in the checkout.
 //!
-//! `FAULTLINE_SITE` names a folder with a site that was built before, for packagers and tests; a development build
-//! takes that one, too.
+//! `FAULTLINE_SITE` names a folder with a prebuilt site, for packagers and tests. It applies to debug builds too.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::{env, fs, io};
 
-/// A folder with a built site, in the place of a new one.
+/// The environment variable that names a prebuilt site.
 const GIVEN: &str = "FAULTLINE_SITE";
-/// What of the source no site is made from.
+/// Folders that are not copied with the source.
 const LEFT_OUT: [&str; 5] = ["target", "dist", ".git", ".tools", "node_modules"];
 const TARGET: &str = "wasm32-unknown-unknown";
 
-/// Puts the site, or nothing, into the folder `site` of the program's build folder.
+/// Puts the site into `OUT_DIR/site`, or leaves that folder empty.
 pub fn put_into(out_dir: &Path, root: &Path) -> Result<(), String> {
     let site = out_dir.join("site");
     let at = |error: io::Error| format!("the site cannot be put into {}: {error}", site.display());
@@ -46,7 +45,7 @@ pub fn put_into(out_dir: &Path, root: &Path) -> Result<(), String> {
     let source = out_dir.join("source");
     build(root, &source)?;
     fs::remove_dir_all(&site).and_then(|()| fs::rename(source.join("dist"), &site)).map_err(at)?;
-    // Some gigabytes, of no use any more.
+    // The copy takes several gigabytes and is no longer needed.
     let _ = fs::remove_dir_all(source);
     Ok(())
 }
@@ -55,11 +54,11 @@ pub fn put_into(out_dir: &Path, root: &Path) -> Result<(), String> {
 fn build(root: &Path, source: &Path) -> Result<(), String> {
     has_target()?;
     copy(root, source).map_err(|error| format!("the source cannot be copied to {}: {error}", source.display()))?;
-    // Without a copy for times without a network: the program is there without one, and the browser would go on showing
-    // it at this address when it no longer runs.
+    // No service worker: the CLI already works offline, and a cached site would keep appearing at this address after
+    // the CLI exits.
     let mut cargo = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     cargo.args(["run", "--package", "xtask", "--", "build", "--no-offline"]).current_dir(source);
-    // What cargo tells this build script is not meant for that build.
+    // These variables are meant for this build script, not for the nested build.
     let ours = ["CARGO_ENCODED_RUSTFLAGS", "CARGO_MAKEFLAGS", "MAKEFLAGS", "TARGET", "HOST", "OUT_DIR", "PROFILE"];
     for name in ours {
         cargo.env_remove(name);
@@ -75,7 +74,7 @@ fn build(root: &Path, source: &Path) -> Result<(), String> {
     Err(format!("the site could not be built: {reason}"))
 }
 
-/// The site is a program for browsers, and a compiler of its own makes it.
+/// Checks that the wasm target is installed.
 fn has_target() -> Result<(), String> {
     let rustc = env::var_os("RUSTC").unwrap_or_else(|| "rustc".into());
     let sysroot = Command::new(rustc).args(["--print", "sysroot"]).output().ok();
@@ -91,7 +90,7 @@ fn copy(from: &Path, to: &Path) -> io::Result<()> {
     for entry in fs::read_dir(from)? {
         let entry = entry?;
         let target = to.join(entry.file_name());
-        // The build folder can be inside the source.
+        // The build folder may be inside the source.
         if LEFT_OUT.iter().any(|name| entry.file_name() == *name) || to.starts_with(entry.path()) {
             continue;
         }

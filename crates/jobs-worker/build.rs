@@ -1,4 +1,4 @@
-//! A release has no names of functions, but keeps the section in which wasm-bindgen reads what the module may use.
+//! Keeps the `target_features` section, which wasm-bindgen reads, when release builds strip symbols.
 
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");

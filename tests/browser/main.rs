@@ -1,6 +1,6 @@
-//! The same results in the browser as natively, to the last bit and letter; and that the app starts there.
+//! Browser tests: wasm gives bit-for-bit the same results as native code, and the app starts.
 //!
-//! `cargo xtask test browser` runs this file in headless Chromium; built natively it is empty.
+//! `cargo xtask test browser` runs this file in headless Chromium. It is empty in native builds.
 
 #![cfg(target_arch = "wasm32")]
 
@@ -162,7 +162,7 @@ async fn long_work_says_how_far_it_is_stops_and_begins_anew_with_other_settings(
     page.close();
 }
 
-/// Counts: to some thousand millions for seconds, or to a thousand at once.
+/// A job that counts: to five billion, which takes seconds, or to a thousand, which is instant.
 struct Count {
     done: u64,
     to: u64,
@@ -203,7 +203,7 @@ fn click(element: &Element) {
     element.unchecked_ref::<web_sys::HtmlElement>().click();
 }
 
-/// The app, in a box on the test's page.
+/// A component mounted in its own element of the test page.
 struct Page {
     element: Element,
     unmount: Box<dyn FnOnce()>,
@@ -216,7 +216,7 @@ impl Page {
         Page::of::<App>(props)
     }
 
-    /// Any component in its place.
+    /// Mounts any component.
     fn of<C: yew::BaseComponent>(props: C::Properties) -> Page {
         let element = document().create_element("div").expect("a div");
         document().body().expect("the page has a body").append_child(&element).expect("it can be added");
@@ -228,7 +228,7 @@ impl Page {
         self.element.query_selector(selector).expect("a selector")
     }
 
-    /// The text of an element, as soon as it is there.
+    /// Waits for an element and returns its text.
     async fn text_of(&self, selector: &str) -> String {
         const TRIES_MAX: usize = 100;
         for _ in 0..TRIES_MAX {
@@ -250,7 +250,7 @@ fn document() -> Document {
     web_sys::window().and_then(|window| window.document()).expect("the test runs in a page")
 }
 
-/// Lets the page work for a moment.
+/// Yields to the event loop for 20 ms.
 async fn wait() {
     let moment = js_sys::Promise::new(&mut |resolve, _| {
         let window = web_sys::window().expect("the test runs in a page");

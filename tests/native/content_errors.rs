@@ -1,12 +1,12 @@
-//! What an author reads after a slip: file, line, the fault and the fix.
+//! The content compiler's diagnostics: each must give the file, line, problem and fix.
 //!
-//! Each test takes a small folder without fault, spoils one file, and shows what the compiler of the words says.
+//! Each test breaks one file in a small valid content folder and checks the output.
 
 use expect_test::{Expect, expect};
 
 use crate::project::TemporaryFolder;
 
-/// A content folder without fault: one topic, one card, one preset.
+/// A valid content folder with one topic, one card and one preset.
 const SOUND: &[(&str, &str)] = &[
     (
         "topics.toml",
@@ -75,7 +75,7 @@ distractors = [{ text = "Two and a half", misconception = "nines-are-linear" }]
 evidence = { lab = "availability", scenario = "d=a 99.9%", shows = ["Nines: 3.00"] }
 "#;
 
-/// Loads the sound folder with one file replaced, and compares what is said of it.
+/// Loads the valid folder with one file replaced, and checks the diagnostics.
 fn check(file: &str, text: &str, expect: Expect) {
     let folder = TemporaryFolder::new("content");
     for (sound, text) in SOUND {
@@ -291,7 +291,7 @@ fn evidence_that_could_not_fail() {
     );
 }
 
-/// A card of another kind in the place of the sound one.
+/// Replaces the valid card with one of another kind, and checks the diagnostics.
 fn check_kind(rest: &str, expect: Expect) {
     let head = "[[cards]]\nid = \"nines\"\nsyllabus = [\"rp-nines\"]\n";
     check("reliability/cards.toml", &format!("{head}{rest}"), expect);

@@ -1,6 +1,6 @@
-//! Keeps the links: `tests/links/v<version>.txt` of the present version has every link that the content or a lab holds.
+//! Maintains the permalink corpus: `tests/links/v<version>.txt` must list every lab URL in the content and the labs.
 //!
-//! `UPDATE_EXPECT=1` adds those that are not there yet, with what they come to, and changes nothing that is.
+//! `UPDATE_EXPECT=1` appends missing URLs with their fingerprints, and never changes existing lines.
 
 use std::collections::BTreeSet;
 use std::{env, fs};
@@ -31,7 +31,7 @@ fn every_link_of_the_content_and_of_the_labs_is_kept() {
     fs::write(&path, text).expect("the file can be written");
 }
 
-/// The links of the versions before this one.
+/// Returns the links recorded for earlier model versions.
 fn older_links() -> Vec<(String, String)> {
     let folder = project::root().join("tests/links");
     let files = (1..faultline_model::VERSION).map(|version| fs::read_to_string(folder.join(format!("v{version}.txt"))));
@@ -40,7 +40,7 @@ fn older_links() -> Vec<(String, String)> {
     links.map(|(lab, query)| (lab.to_owned(), query.to_owned())).collect()
 }
 
-/// Every link to a lab that the labs or the content hold, as it stands in an address.
+/// Returns every lab link in the labs and the content, as lab id and encoded query.
 fn known_links() -> BTreeSet<(String, String)> {
     let mut links = BTreeSet::new();
     for exhibit in EXHIBITS {
@@ -51,7 +51,7 @@ fn known_links() -> BTreeSet<(String, String)> {
         links.extend(exhibit.promised.iter().map(|(query, _)| (id.to_owned(), (*query).to_owned())));
     }
     for texts in Pack::all().into_iter().filter_map(Pack::texts) {
-        // What is drawn has no link before it is drawn.
+        // A numeric card's scenario is only a template.
         let cards = texts.cards.iter().filter(|card| !matches!(card.kind, Kind::Numeric(_)));
         let proofs = cards.clone().map(|card| &card.evidence);
         let refuting = cards.flat_map(|card| card.distractors.iter().map(|distractor| &distractor.refuted));

@@ -1,4 +1,4 @@
-//! What the scripts of embedding have in common with the program, and with each other.
+//! Checks that the embed scripts, the app and the docs agree with each other.
 
 use std::collections::BTreeMap;
 use std::{env, fs};
@@ -19,7 +19,7 @@ fn script(path: &str) -> String {
     read(&format!("static/{path}"))
 }
 
-/// The words in quotes of a constant's list.
+/// Returns the string literals of an array constant in a script.
 fn list(script: &str, name: &str) -> Vec<String> {
     let (_, rest) = script.split_once(&format!("const {name} = [")).expect("the script has the list");
     let (list, _) = rest.split_once(']').expect("the list has an end");
@@ -40,7 +40,7 @@ fn the_element_hands_every_parameter_of_a_frame_on_but_two() {
     let element = script("root/embed.js");
     let (_, rest) = element.split_once("const FRAME = /^(").expect("the script has the pattern");
     let mut names: Vec<&str> = rest.split(')').next().unwrap_or_default().split('|').collect();
-    // It is always embedded, and in HTML `lang` says in which language the element's own content is.
+    // The element always sets `embed`, and in HTML `lang` is the language of the element's own content.
     names.extend(["embed", "lang"]);
     names.sort();
     let mut keys = embed::KEYS;
@@ -80,14 +80,14 @@ fn the_example_of_the_readme_shows_what_it_is_named_after() {
     assert!(report.notes.is_empty() && report.text.contains("\nStale reads: 1\n"), "{query}: {}", report.text);
 }
 
-/// The conditions that a lab's challenges have, one for each name, as a frame's address writes them.
+/// Returns one example of each condition in a lab's challenges, in the syntax of the `goal` embed option.
 fn goals_of(lab: &str) -> Vec<String> {
     let conditions = content::challenges_of(lab).iter().flat_map(|challenge| &challenge.conditions);
     let all: BTreeMap<&str, &str> = conditions.rev().map(|(name, value)| (*name, *value)).collect();
     all.into_iter().map(|(name, value)| format!("`{name}:{}`", value.split(',').next().unwrap_or_default())).collect()
 }
 
-/// `UPDATE_EXPECT=1` writes the rows of labs that the table has.
+/// `UPDATE_EXPECT=1` rewrites the table's existing rows.
 #[test]
 fn the_manual_lists_the_goals_of_every_lab() {
     let mut manual = read("EMBEDDING.md");
@@ -115,7 +115,7 @@ fn what_frames_fetch_of_a_lab_are_lines_of_three_fields() {
     }
 }
 
-/// The pair of a key in a query.
+/// Returns the `key=value` pair for a key in a query.
 fn pair<'a>(query: &'a str, key: &str) -> Option<&'a str> {
     query.split('&').find(|pair| pair.split('=').next() == Some(key))
 }
@@ -130,7 +130,7 @@ fn a_locked_setting_survives_every_other_state_of_its_lab() {
             for (key, _) in exhibit.keys {
                 embed::begin(&format!("embed=1&lock={key}"));
                 let held = embed::held(next, before).expect("something is locked");
-                // Where a setting cannot be without another one, the edit is not made: it has a note.
+                // If the locked value conflicts with another setting, the query has a warning and the edit is rejected.
                 if pair(&(exhibit.canonical)(&held), key) == pair(before, key) {
                     n_held += 1;
                 } else {

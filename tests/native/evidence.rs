@@ -1,4 +1,5 @@
-//! The content is true: whatever a card, a doubt, a preset or a text claims of a run is held against that run's report.
+//! Fact-checks the content: every claim that a card, myth, preset, story or lesson makes about a run is tested against
+//! that run's report.
 
 use std::sync::LazyLock;
 
@@ -16,11 +17,11 @@ use faultline_content::types::Words;
 use crate::reports;
 use crate::{markup, project};
 
-/// A claim and where it is made, such as ``content/reliability/cards.toml, `nines-of-995` ``.
+/// A claim and its source, such as ``content/reliability/cards.toml, `nines-of-995` ``.
 type Claim = (String, Evidence);
 
 fn claims() -> Vec<Claim> {
-    // The evidence of a numeric card has names for what is drawn: `practice` runs it with numbers.
+    // A numeric card's evidence is a template. It is tested separately, with drawn values.
     let cards = all_words().cards().flat_map(|(topic, card)| {
         let place = format!("content/{topic}/cards.toml, `{}`", card.id);
         let own = if matches!(card.kind, Kind::Numeric(_)) { None } else { card.evidence.clone() };
@@ -67,7 +68,7 @@ fn claims() -> Vec<Claim> {
     all.filter_map(|(place, evidence)| Some((place, evidence?))).collect()
 }
 
-/// What a figure's caption claims, as it opens and with other values of its setting.
+/// Returns a figure's claims, for its initial state and for other values of its setting.
 fn proofs(figure: &Figure) -> Vec<Evidence> {
     let own = evidence(&figure.lab, &figure.query, &[], &[]);
     let key = figure.control.as_ref().map_or("", |control| control.key.as_str());
@@ -79,7 +80,7 @@ fn proofs(figure: &Figure) -> Vec<Evidence> {
     std::iter::once(Evidence { shows: figure.shows.clone(), ..own }).chain(others).collect()
 }
 
-/// The stories, each with where it stands.
+/// Returns all stories, each with its source.
 fn stories() -> impl Iterator<Item = (String, &'static Story)> {
     authored().topics.iter().flat_map(|entry| {
         let topic = entry.topic.id.get_ref();
@@ -87,8 +88,7 @@ fn stories() -> impl Iterator<Item = (String, &'static Story)> {
     })
 }
 
-/// What a step of a story claims, with its own value of its setting and each other that is said to be enough. A
-/// question claims nothing.
+/// Returns a story step's claims, for its own setting value and each value in `enough`. A question has none.
 fn claims_of<'a>(lab: &'a str, step: &'a StoryStep) -> impl Iterator<Item = Evidence> + 'a {
     step.scenario.iter().flat_map(move |own| {
         let others = step.enough.iter().map(move |value| with(own, &step.control, Some(value)));
@@ -96,23 +96,23 @@ fn claims_of<'a>(lab: &'a str, step: &'a StoryStep) -> impl Iterator<Item = Evid
     })
 }
 
-/// What a step claims of a scenario.
+/// Returns a step's assertions as a claim about `scenario`.
 fn claimed(lab: &str, step: &StoryStep, scenario: String) -> Evidence {
     Evidence { lab: lab.to_owned(), scenario, shows: step.shows.clone(), never_shows: step.never_shows.clone() }
 }
 
-/// The value of a setting in a readable query.
+/// Returns a setting's value in an unencoded query.
 fn value_in<'a>(scenario: &'a str, key: &str) -> Option<&'a str> {
     scenario.split('&').find_map(|pair| pair.strip_prefix(key)?.strip_prefix('='))
 }
 
-/// A readable query with another value of a setting, or without it.
+/// Sets or removes a setting in an unencoded query.
 fn with(scenario: &str, key: &str, value: Option<&str>) -> String {
     let others = scenario.split('&').filter(|pair| !pair.is_empty() && !pair.starts_with(&format!("{key}=")));
     others.map(str::to_owned).chain(value.map(|value| format!("{key}={value}"))).collect::<Vec<_>>().join("&")
 }
 
-/// The content as its authors wrote it: what a run must show does not travel with the app.
+/// Returns the content as authored. The app's bundles lack the assertions.
 fn authored() -> &'static faultline_content::Content {
     static CONTENT: LazyLock<faultline_content::Content> =
         LazyLock::new(|| faultline_content::load(&project::root().join("content")).expect("the content is sound"));
@@ -138,17 +138,17 @@ fn exhibit(id: &str) -> &'static Exhibit {
     labs::exhibit(id).unwrap_or_else(|| panic!("there is no lab `{id}`"))
 }
 
-/// The report of an author's query.
+/// Runs an unencoded query and returns its report.
 fn report(lab_id: &str, scenario: &str) -> Report {
     reports::report(exhibit(lab_id), &query::from_readable(scenario))
 }
 
-/// What of a claim does not hold.
+/// Runs a claim's scenario and returns its failed assertions.
 fn faults(evidence: &Evidence) -> Vec<String> {
     faults_in(&report(&evidence.lab, &evidence.scenario), evidence)
 }
 
-/// What of a claim does not hold in the report of its run.
+/// Returns a claim's assertions that fail for `report`.
 fn faults_in(report: &Report, evidence: &Evidence) -> Vec<String> {
     let notes = report.notes.iter().map(|note| format!("its scenario is not understood: {note}"));
     let absent = evidence.shows.iter().filter(|part| !report.text.contains(*part));
@@ -215,7 +215,7 @@ fn what_a_button_moves_in_a_story_is_what_changes_the_outcome() {
 #[test]
 fn what_numeric_cards_ask_is_shown_by_their_runs_under_a_dozen_seeds() {
     for (topic, card) in all_words().cards() {
-        // The tests outlive no card, and what is drawn refers to it.
+        // Leaked, because a drawn question needs a `'static` card.
         let card: &'static Card = Box::leak(Box::new(card.clone()));
         let Some(proof) = card.evidence.as_ref().filter(|_| matches!(card.kind, Kind::Numeric(_))) else { continue };
         for seed in 0..12 {
@@ -239,7 +239,7 @@ fn a_claim_that_does_not_hold_is_noticed() {
     assert_eq!(claim("d=a 99%&sede=7", &[], &[]), 1);
 }
 
-/// Every running text of the content, with its place.
+/// Returns all inline text in the content, with its source.
 fn texts() -> Vec<(String, &'static [Inline])> {
     let mut texts: Vec<(String, &[Inline])> = Vec::new();
     for topic in &all_words().topics {
@@ -263,7 +263,7 @@ fn texts() -> Vec<(String, &'static [Inline])> {
     texts
 }
 
-/// The links to labs in a text: the lab, the query, the words.
+/// Returns the lab links in a text, as lab id, query and label.
 fn lab_links(text: &'static [Inline]) -> Vec<(&'static str, &'static str, String)> {
     let links = text.iter().map(|part| match part {
         Inline::Text(_) | Inline::Code(_) => Vec::new(),
@@ -274,7 +274,7 @@ fn lab_links(text: &'static [Inline]) -> Vec<(&'static str, &'static str, String
     links.flatten().collect()
 }
 
-/// The percentages that words name, such as `99.9 %`.
+/// Returns the percentages in a text, such as `99.9 %`.
 fn percentages(words: &str) -> Vec<String> {
     let words = words.replace('\u{a0}', " ");
     let parts: Vec<&str> = words.split(' ').collect();
@@ -301,7 +301,7 @@ fn every_lab_link_in_a_text_opens_as_written_and_shows_the_figure_it_stands_on()
     assert!(n_figures > 0, "no figure in a text is linked to the run that shows it");
 }
 
-/// The conditions of a challenge that its lab's page lists at a scenario, and whether it is solved there.
+/// Renders a lab at `scenario`, and returns the number of the challenge's conditions listed and whether it is solved.
 fn marked(challenge: &Challenge, scenario: &str) -> (usize, bool) {
     let query = query::from_readable(scenario);
     let route = Route::Lab(&exhibit(challenge.lab).lab);
@@ -332,7 +332,7 @@ fn every_challenge_starts_unsolved_and_its_lab_knows_its_conditions() {
 
 #[test]
 fn the_challenges_on_failures_can_be_solved() {
-    // A way for each of the labs on repairs, retry storms and failure detectors.
+    // A solution for each challenge in the self-healing, retry storm and failure detection labs.
     let table = [
         ("healing-nobody-feels-the-five-minutes", "pods=9&busy=80&nodes=9&run=8"),
         ("healing-two-minutes", "pods=9&tolerate=30&run=8"),

@@ -1,8 +1,7 @@
-//! The labs' pictures, rendered natively: golden files, and what holds for every one of them.
+//! Golden image tests and invariants for the labs' static SVG views, rendered natively.
 //!
-//! A lab's default picture is kept as text with one tag to a line, so that a review shows what became of it. Of the
-//! presets' pictures only the hashes are kept. Whatever changed is written to a page in `target/`: look at it before
-//! you write the golden files anew.
+//! A lab's default image is stored as text with one tag per line, so that diffs are readable. Presets are stored as
+//! hashes only. Changed images are written to an HTML page in `target/`: inspect it before updating the golden files.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -20,10 +19,10 @@ use crate::markup;
 use crate::project;
 
 const FOLDER: &str = "tests/native/pictures/";
-/// How the names of a lab's two golden files end: its default picture, and the presets with their hashes.
+/// The suffixes of a lab's two golden files: its default image, and the hashes of its presets.
 const AS_TEXT: &str = "-default.svg";
 const AS_HASHES: &str = ".txt";
-/// The picture that a lab has without any setting.
+/// The name of the image with default settings.
 const DEFAULT: &str = "default";
 
 #[derive(Properties, PartialEq)]
@@ -41,7 +40,7 @@ fn picture(exhibit: &'static Exhibit, query: &str) -> String {
     render::<Picture>(PictureProps { exhibit, query: query.to_owned() })
 }
 
-/// A lab's pictures by name: `default`, then its presets. One tag to a line, end tags behind what they end.
+/// Renders a lab's images by name: `default`, then its presets. Each start tag begins a new line.
 fn named(exhibit: &'static Exhibit) -> Vec<(&'static str, String)> {
     let presets = content::presets_of(exhibit.lab.id).iter();
     let presets = presets.map(|preset| (preset.id, query::from_readable(preset.scenario)));
@@ -50,17 +49,17 @@ fn named(exhibit: &'static Exhibit) -> Vec<(&'static str, String)> {
     queries.map(|(name, query)| (name, lined(picture(exhibit, &query)))).collect()
 }
 
-/// The line of a picture that is kept as a hash.
+/// Formats an image's line in the hashes file.
 fn hashed(name: &str, svg: &str) -> String {
     let mut hash = Fnv1a::default();
     hash.bytes(svg.as_bytes());
     format!("{name} {}\n", prng::short_name(hash.mixed()))
 }
 
-/// A golden file and what it must say.
+/// A golden file's path and expected contents.
 type Golden = (PathBuf, String);
 
-/// The golden files of a lab.
+/// Returns a lab's golden files.
 fn golden(exhibit: &Exhibit, pictures: &[(&str, String)]) -> [Golden; 2] {
     let path = |end: &str| project::root().join(format!("{FOLDER}{}{end}", exhibit.lab.id));
     let (default, presets) = pictures.split_first().expect("every lab has a default");
@@ -91,7 +90,7 @@ fn pictures_look_as_in_the_golden_files() {
     }
 }
 
-/// Writes a page with pictures for the eye, in the site's looks; gives its path.
+/// Writes the images to an HTML page with the site's styles, and returns its path.
 fn shown(pictures: &str) -> PathBuf {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("pictures.html");
     let sheet = |name: &str| {
@@ -154,7 +153,7 @@ fn a_picture_fits_into_its_own_view() {
     }
 }
 
-/// The numbers of `translate(3 4)`, which is all that pictures use.
+/// Parses `translate(3 4)`, the only transform that the images use.
 fn translation(transform: &str) -> Option<(f64, f64)> {
     let inner = transform.strip_prefix("translate(")?.strip_suffix(')')?;
     let [x, y] = numbers(inner)[..] else { return None };
@@ -165,7 +164,8 @@ fn numbers(text: &str) -> Vec<f64> {
     text.split(' ').filter_map(|part| part.parse().ok()).collect()
 }
 
-/// A drawn system shows what its parts come to, and not only what goes in. In the other labs' pictures people say it.
+/// An availability diagram must show its result, not only its inputs. In other labs' figures, the clients state the
+/// result.
 #[test]
 fn systems_in_lessons_show_their_result() {
     let availability = EXHIBITS.iter().find(|exhibit| exhibit.lab.id == "availability").expect("there is such a lab");

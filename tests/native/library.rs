@@ -1,4 +1,4 @@
-//! The model as a library of its own.
+//! Checks that `faultline-model` works as a standalone package.
 
 use std::fs;
 use std::path::Path;

@@ -1,5 +1,5 @@
-//! Links: the canonical form is stable, promises are kept, links of every version replay, and no link, however mangled,
-//! does harm.
+//! Lab URLs: the canonical form is stable, pinned links and links of every model version replay, and malformed links do
+//! no harm.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -17,7 +17,7 @@ use crate::reports;
 #[path = "../links/mod.rs"]
 mod kept;
 
-/// The links of a lab that are known to be good: its default, its presets, those it promises.
+/// Returns a lab's known good queries: the default, presets, challenges and pinned links.
 pub fn good_links(exhibit: &Exhibit) -> Vec<String> {
     let presets = content::presets_of(exhibit.lab.id).iter().map(|preset| query::from_readable(preset.scenario));
     let challenges =
@@ -61,7 +61,7 @@ fn promised_links_are_understood_whole() {
     }
 }
 
-/// A link gives no note, or says where a part of its lab has gone, with a link that is understood there.
+/// Asserts that a link has no warnings, except ones that redirect to a valid link in another lab.
 fn is_understood_whole(exhibit: &Exhibit, query: &str) {
     let notes = reports::report(exhibit, query).notes;
     let (moved, notes): (Vec<_>, Vec<_>) = notes.into_iter().partition(|note| note.message.contains(": labs/"));
@@ -90,7 +90,7 @@ fn kept_links_come_to_what_they_came_to_when_they_were_kept() {
     );
 }
 
-/// The links whose run became another one with a version, as `crates/model/src/parity.rs` says in `CHANGES`.
+/// Lists the links whose run changed with each version, as described by `CHANGES` in `crates/model/src/compat.rs`.
 #[test]
 fn a_new_version_changes_no_run_but_those_that_it_was_made_for() {
     let mut changed = String::new();
@@ -156,7 +156,7 @@ fn hostile_links_open_with_a_note_and_say_something_sound() {
     }
 }
 
-/// One slip of a hand or a mail program.
+/// One corruption of a URL, as by a typo or a mail client.
 #[derive(Debug, Clone)]
 enum Slip {
     Cut(Index, Index),
@@ -196,7 +196,7 @@ fn slipped(query: &str, slip: &Slip) -> String {
 }
 
 thread_local! {
-    /// The settings of each lab that a mangled link was run with.
+    /// The canonical queries already tested, per lab.
     static MANGLED: RefCell<BTreeSet<(&'static str, String)>> = RefCell::default();
 }
 
@@ -213,7 +213,7 @@ proptest! {
             let query = slips.iter().fold(base.get(&good).clone(), |query, slip| slipped(&query, slip));
             let canonical = (exhibit.canonical)(&query);
             prop_assert_eq!(&(exhibit.canonical)(&canonical), &canonical);
-            // Most slips cost a setting, and lead to settings that another slip has led to.
+            // Most mutations just drop a setting, so many lead to a configuration that was already tested.
             if MANGLED.with_borrow(|tried| tried.contains(&(exhibit.lab.id, canonical.clone()))) {
                 continue;
             }

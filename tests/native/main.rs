@@ -1,9 +1,8 @@
-//! The tests that no single module can make: that the content is true, that links and pictures stay what they are, that
-//! every page holds together, and that the house keeps its rules.
+//! Integration tests: the content is true, links and images are stable, every page is well-formed, and the source
+//! follows the project's conventions.
 //!
-//! Most of them loop over the rows of [`faultline::content::LABS`] and over [`faultline::content::CONTENT`], so a new
-//! lab, card or page is tested as soon as it is there. Golden files are written anew with `UPDATE_EXPECT=1 cargo test
-//! --test native`.
+//! Most tests loop over [`faultline::content::LABS`] and the content, so a new lab, card or page is covered
+//! automatically. Update golden files with `UPDATE_EXPECT=1 cargo test --test native`.
 
 mod architecture;
 mod content_errors;

@@ -1,17 +1,16 @@
-//! Reads HTML and SVG as strictly as XML: every element is closed, every attribute is quoted and stands once.
+//! A strict HTML and SVG parser for tests: every element must be closed, and every attribute quoted and unique.
 //!
-//! Stricter than a browser on purpose: what a browser mends silently is a fault here.
-//!
-//! Left out: namespaces, character references beyond those that the renderer writes.
+//! It deliberately rejects markup that a browser would repair silently. It does not support namespaces, or character
+//! references other than those that the renderer writes.
 
-/// One element, in the order of the document.
+/// An element. Elements are stored in document order.
 #[derive(Debug)]
 pub struct Element {
     pub name: String,
     pub attributes: Vec<(String, String)>,
-    /// The index of the element around it.
+    /// The index of the parent element.
     pub parent: Option<usize>,
-    /// All text in it, that of its descendants too.
+    /// The text content, including that of descendants.
     pub text: String,
 }
 
@@ -24,20 +23,20 @@ impl Element {
         self.get("class").is_some_and(|classes| classes.split(' ').any(|other| other == class))
     }
 
-    /// Its start tag, for messages.
+    /// Formats the start tag, for messages.
     pub fn tag(&self) -> String {
         let attributes: String = self.attributes.iter().map(|(key, value)| format!(" {key}={value:?}")).collect();
         format!("<{}{attributes}>", self.name)
     }
 }
 
-/// The elements around one, from the inside out.
+/// Returns an element's ancestors, innermost first.
 pub fn ancestors(elements: &[Element], of: usize) -> impl Iterator<Item = &Element> {
     let around = |element: &&Element| element.parent.map(|at| &elements[at]);
     std::iter::successors(elements[of].parent.map(|at| &elements[at]), move |element| around(element))
 }
 
-/// Whether `inner` stands in `outer`, both as indices.
+/// Returns whether the element at index `inner` is a descendant of the one at `outer`.
 pub fn is_within(elements: &[Element], inner: usize, outer: usize) -> bool {
     let mut around = elements[inner].parent;
     while let Some(at) = around {
@@ -49,13 +48,13 @@ pub fn is_within(elements: &[Element], inner: usize, outer: usize) -> bool {
     false
 }
 
-/// Elements without content, which HTML does not close.
+/// Void elements, which have no end tag.
 const VOID: &[&str] = &["area", "base", "br", "col", "embed", "hr", "img", "input", "link", "meta", "source", "wbr"];
 
-/// Reads a document or a part of one.
+/// Parses a document or fragment.
 ///
 /// # Errors
-/// The first fault, with the text from there on.
+/// Returns the first error, with the source text at that point.
 pub fn parse(source: &str) -> Result<Vec<Element>, String> {
     let mut reader = Reader { rest: source, elements: Vec::new(), open: Vec::new() };
     while !reader.rest.is_empty() {
@@ -71,7 +70,7 @@ pub fn parse(source: &str) -> Result<Vec<Element>, String> {
 struct Reader<'a> {
     rest: &'a str,
     elements: Vec<Element>,
-    /// The elements that are not closed yet, outermost first.
+    /// The stack of open elements, outermost first.
     open: Vec<usize>,
 }
 
@@ -107,7 +106,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Reads a start tag from behind its bracket.
+    /// Parses a start tag, after its `<`.
     fn element(&mut self) -> Result<(), String> {
         let name = self.word()?;
         let mut attributes: Vec<(String, String)> = Vec::new();

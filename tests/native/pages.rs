@@ -1,7 +1,7 @@
-//! The written site, page by page: as a visitor without script, a search engine or a screen reader finds it.
+//! Checks every prerendered page as a search engine, a screen reader or a browser without JavaScript sees it.
 //!
-//! The site is written once into a temporary folder, from the page that `trunk serve` shows. Only what the finished
-//! assets add (hashed names, the script) is not tested here but end to end.
+//! The site is generated once into a temporary folder, from the template that `trunk serve` uses. What the release
+//! build adds (hashed asset names, the boot script) is covered by the end-to-end tests instead.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -20,7 +20,7 @@ use crate::project::{self, TemporaryFolder};
 use crate::reports;
 
 struct Page {
-    /// From the site's root: `topics/reliability/index.html`.
+    /// Relative to the site root, such as `topics/reliability/index.html`.
     path: String,
     elements: Vec<Element>,
 }
@@ -37,7 +37,7 @@ impl Page {
 
 static PAGES: LazyLock<Vec<Page>> = LazyLock::new(|| {
     let out = TemporaryFolder::new("site");
-    // As the build does: paths start at the page.
+    // Make the template's URLs relative, as the build does.
     let text = fs::read_to_string(project::root().join("index.html")).expect("the template").replace("=\"/", "=\"./");
     let template = out.path().join("template");
     fs::write(&template, text).expect("a file");
@@ -60,7 +60,7 @@ static PAGES: LazyLock<Vec<Page>> = LazyLock::new(|| {
     paths.into_iter().map(page).collect()
 });
 
-/// Fails with every fault of every page.
+/// Runs a check on every page, and fails with all errors found.
 fn check(faults: impl Fn(&Page) -> Vec<String>) {
     let all: Vec<String> =
         PAGES.iter().flat_map(|page| faults(page).into_iter().map(|fault| format!("{}: {fault}", page.path))).collect();
@@ -72,7 +72,7 @@ fn every_page_has_one_title_one_main_part_and_a_language() {
     check(|page| {
         let mut faults = Vec::new();
         for name in ["h1", "main", "title"] {
-            // The parts of a picture may have titles of their own.
+            // SVG elements may have their own `<title>`.
             let is_in_picture = |at| markup::ancestors(&page.elements, at).any(|above| above.name == "svg");
             let n = (0..page.elements.len()).filter(|&at| page.elements[at].name == name && !is_in_picture(at)).count();
             if n != 1 {
@@ -126,7 +126,7 @@ fn headings_do_not_skip_levels() {
     });
 }
 
-/// Where a link on a page leads: the file from the site's root, and the fragment.
+/// Resolves a link on a page to a file relative to the site root, and a fragment.
 fn resolve(page: &str, href: &str) -> Result<(String, Option<String>), String> {
     let (address, fragment) = match href.split_once('#') {
         Some((address, fragment)) => (address, Some(fragment.to_owned())),
@@ -166,8 +166,8 @@ fn relative_addresses_resolve_as_in_a_browser() {
     check("cards/index.html", "../../x", Err("`../../x` leaves the site"));
 }
 
-/// Whether the build makes a course package of that name, or the site in one file; that it is there is checked when the
-/// site is built.
+/// Returns whether the build produces this file as a course package or the single-file site. The build itself checks
+/// that it exists.
 fn is_package(file: &str) -> bool {
     if file == "faultline.html" {
         return true;
@@ -176,19 +176,19 @@ fn is_package(file: &str) -> bool {
     let Some((standard, topic)) = name.map(|name| name.split_once('-').unwrap_or((name, ""))) else { return false };
     let is_part = |name| content::topic(name).is_some_and(|topic| topic.is_open) || challenges::named(name).is_some();
     match standard {
-        // All topics together, and all challenges of "Write it yourself".
+        // The packages with all topics, and with all "Write it yourself" challenges.
         "scorm12" | "scorm2004" | "cmi5" if ["", "write"].contains(&topic) => true,
         "scorm12" | "scorm2004" => is_part(topic),
         _ => false,
     }
 }
 
-/// What is wrong with one address on a page.
+/// Returns the problem with one URL on a page, if any.
 fn address_fault(page: &Page, element: &Element, href: &str) -> Option<String> {
     if href.starts_with("https://") {
         return (element.get("rel") != Some("external")).then(|| format!("`{href}` is not marked as external"));
     }
-    // This script is looked for in all folders above the page.
+    // The 404 page tries this script in every parent folder.
     let href = if page.path == "404.html" && href.ends_with("/lost.js") { "./lost.js" } else { href };
     let (file, fragment) = match resolve(&page.path, href) {
         Ok(target) => target,
@@ -196,7 +196,7 @@ fn address_fault(page: &Page, element: &Element, href: &str) -> Option<String> {
     };
     let Some(target) = PAGES.iter().find(|page| page.path == file) else {
         let is_words = element.get("rel") == Some("preload") && file.starts_with("assets/words-");
-        // What lies in `static/root/` stands at the site's root.
+        // Files in `static/root/` are served from the site root.
         let is_file = ["", "static/root/"].iter().any(|folder| project::root().join(folder).join(&file).is_file());
         let is_asset = element.name != "a" && (is_words || is_file);
         return (!is_asset && !is_package(&file)).then(|| format!("`{href}` leads nowhere"));
@@ -208,7 +208,7 @@ fn address_fault(page: &Page, element: &Element, href: &str) -> Option<String> {
 #[test]
 fn every_address_leads_somewhere() {
     check(|page| {
-        // What Trunk takes out of the template.
+        // Trunk removes these elements from the template.
         let elements = page.elements.iter().filter(|element| element.get("data-trunk").is_none());
         let addresses = elements.flat_map(|element| {
             let addresses = [element.get("href"), element.get("src")].into_iter().flatten();
@@ -218,14 +218,14 @@ fn every_address_leads_somewhere() {
     });
 }
 
-/// Trunk serves one page at all addresses, also two folders down.
+/// Trunk serves the same page at every URL, including nested ones.
 #[test]
 fn the_page_for_trunk_names_its_files_from_the_root() {
     for file in ["index.html", "Trunk.toml"] {
         let text = std::fs::read_to_string(project::root().join(file)).expect("the project has it");
         for name in [" src=\"", " href=\"", "data-js=\"", "data-wasm=\"", "data-root=\"", "data-words=\""] {
             let addresses = text.match_indices(name).map(|(at, _)| &text[at + name.len()..]);
-            // Trunk itself reads the folder that it copies.
+            // Trunk itself reads the `static` folder that it copies.
             let mut others = addresses.filter(|address| !address.starts_with('/') && !address.starts_with("static\""));
             assert_eq!(others.next().map(|address| address.split('"').next()), None, "{file}");
         }
@@ -291,7 +291,7 @@ fn nothing_that_the_content_security_policy_forbids_stands_on_a_page() {
     });
 }
 
-/// Whether an element has a name of its own for a screen reader.
+/// Returns whether an element has an explicit accessible name.
 fn has_name(element: &Element) -> bool {
     let is_given = |key| element.get(key).is_some_and(|name| !name.trim().is_empty());
     is_given("aria-label") || is_given("aria-labelledby")
@@ -310,7 +310,7 @@ fn every_picture_has_a_name_or_is_hidden() {
             let has_named_part =
                 || (0..page.elements.len()).any(|part| markup::is_within(&page.elements, part, at) && is_named(part));
             let is_hidden = picture.get("aria-hidden") == Some("true");
-            // A window within a picture is a part of it.
+            // A nested `<svg>` belongs to the outer image.
             let is_part = markup::ancestors(&page.elements, at).any(|above| above.name == "svg");
             !is_hidden && !is_part && picture.get("alt").is_none() && !is_named(at) && !has_named_part()
         });

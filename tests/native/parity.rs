@@ -1,4 +1,4 @@
-//! The native half of the parity tests; the other half runs in a browser and compares with the same file.
+//! The native half of the native/wasm parity test. The browser tests compare with the same golden file.
 
 #[path = "../parity/mod.rs"]
 mod shared;

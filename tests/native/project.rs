@@ -1,6 +1,6 @@
-//! The files of the project, as they lie on disk.
+//! Test helpers for reading the project's files and creating temporary folders.
 //!
-//! Left out is what git ignores: builds, tools, packages.
+//! Files that git ignores (builds, tools, packages) are skipped.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -11,17 +11,17 @@ const IGNORED: &[&str] =
 
 /// A text file of the project.
 pub struct File {
-    /// From the project's root, with slashes.
+    /// Relative to the project root, with forward slashes.
     pub path: String,
     pub text: String,
 }
 
-/// The project's root.
+/// Returns the project root.
 pub fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
 
-/// Every text file of the project, sorted by path.
+/// Returns every text file of the project, sorted by path.
 pub fn files() -> Vec<File> {
     let mut files = Vec::new();
     walk(root(), "", &mut files);
@@ -45,7 +45,7 @@ fn walk(folder: &Path, prefix: &str, files: &mut Vec<File>) {
     }
 }
 
-/// An empty folder that is gone when it is dropped.
+/// A temporary folder, deleted on drop.
 pub struct TemporaryFolder(PathBuf);
 
 impl TemporaryFolder {
@@ -61,7 +61,7 @@ impl TemporaryFolder {
         &self.0
     }
 
-    /// Writes a file below the folder.
+    /// Writes a file in the folder, creating any parent folders.
     pub fn write(&self, path: &str, text: &str) {
         let path = self.0.join(path);
         fs::create_dir_all(path.parent().expect("it lies below the folder")).expect("a folder can be made");
@@ -71,7 +71,7 @@ impl TemporaryFolder {
 
 impl Drop for TemporaryFolder {
     fn drop(&mut self) {
-        // Nothing is lost if the system's temporary folder keeps it.
+        // A leftover in the system's temporary folder is harmless.
         let _ = fs::remove_dir_all(&self.0);
     }
 }

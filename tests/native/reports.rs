@@ -1,11 +1,11 @@
-//! Reports of runs, each worked out once: many tests ask about the same few hundred links.
+//! A cache of lab reports, because many tests run the same few hundred queries.
 
 use std::collections::BTreeMap;
 use std::sync::Mutex;
 
 use faultline::labs::{Exhibit, Report};
 
-/// The report of a lab on a link's query.
+/// Returns a lab's report for a query, computing it only once.
 pub fn report(exhibit: &Exhibit, query: &str) -> Report {
     static KNOWN: Mutex<BTreeMap<(&str, String), Report>> = Mutex::new(BTreeMap::new());
     let known = || KNOWN.lock().expect("no run is made while it is held");

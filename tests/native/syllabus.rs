@@ -1,4 +1,4 @@
-//! Every question and concept of the notes is asked by a card, and cards keep their ids.
+//! Every syllabus entry is covered by a card, and released cards keep their ids.
 
 use faultline::content;
 

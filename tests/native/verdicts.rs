@@ -1,9 +1,9 @@
-//! Verdicts that were once wrong, each with the run that showed it.
+//! Regression tests for verdicts that were once wrong, each with the run that exposed the bug.
 
 use faultline::labs;
 use faultline::platform::query;
 
-/// Whether the report of an author's query has these lines and not those.
+/// Asserts that the report for an unencoded query has the lines in `has` and none in `lacks`.
 #[track_caller]
 fn check(lab: &str, query: &str, has: &[&str], lacks: &[&str]) {
     let exhibit = labs::exhibit(lab).expect(lab);
@@ -52,7 +52,7 @@ fn equal_losses_count_equal_under_every_family() {
         &["Several leaders: Acknowledged writes lost: 1", "No leader: Acknowledged writes lost: 1"],
         &["One leader: Acknowledged writes lost: 1"],
     );
-    // r2 holds x=3 alone, and r0 the hint or the update for it: both die.
+    // Only r2 stores x=3, and only r0 has the hint or the update for it. Both crash.
     let both = "do=0 write c0 x=1;500 partition r0 c0 | r1 r2 c1 c2;510 write c0 x=3;550 crash r0;900 heal";
     check(
         "families",
@@ -120,7 +120,7 @@ fn between_data_centres_a_reader_anywhere_stands_beside_one_at_the_writers() {
     assert!(text.contains("Current right after the write, in a random data centre: 33."), "{text}");
 }
 
-// --- Lost, or only out of reach
+// --- Lost or merely unavailable
 
 const KEPT: &str = "Acknowledged writes lost: 0";
 const OUT_OF_REACH: &str = "Out of reach, and not lost: c0 write x=1. Only servers that are down have it, and the \
@@ -133,7 +133,7 @@ fn a_write_is_not_lost_while_everybody_waits_for_the_servers_that_have_it() {
     check("raft", &format!("{raft};1500 restart r1;3000 read c1 r2 x"), &[KEPT], &[OUT_OF_REACH]);
     let quorum = "do=0 partition r0 r1 | r2;1 write c0 r0 x=1;60 crash r0;60 crash r1;70 heal;200 read c1 r2 x";
     check("quorum", quorum, &[KEPT, OUT_OF_REACH], &[]);
-    // A single server answers here, and it has nothing.
+    // With R = 1 a single replica answers, and it lacks the write.
     check("quorum", &format!("r=1&{quorum}"), &[LOST], &[OUT_OF_REACH]);
     let agreed = "do=0 hold r0 > r2;1 write c0 r0 x=1;60 crash r0;60 crash r1;200 read c2 r2 x";
     check("cap", &format!("side=cp&{agreed}"), &[&format!("CP: {KEPT}"), &format!("CP: {OUT_OF_REACH}")], &[]);
@@ -148,26 +148,26 @@ fn without_a_failover_nobody_goes_on_without_the_leaders_log() {
     check("single_leader", &format!("{steps};8 crash r1"), &[KEPT, OUT_OF_REACH], &[]);
 }
 
-// --- A leader that works
+// --- Time without a working leader
 
 #[test]
 fn a_leader_that_reaches_nobody_is_none() {
     let cut = "do=0 write c1 r1 x=1;30 partition r0 | r1 r2;50 write c1 r1 x=2;900 heal";
     check("raft", cut, &["Elections won: 1", "Without a working leader: 164.055 ms"], &[]);
-    // It goes on confirming alone, unless a follower has to have each write.
+    // The leader keeps acknowledging writes alone, unless each needs a follower's acknowledgement.
     let steps = "do=0 write c0 r0 x=1;30 partition r0 | r1 r2;300 heal";
     check("single_leader", &format!("failover=off&acks=0&{steps}"), &["Without a working leader: 0 ms"], &[]);
     check("single_leader", &format!("failover=off&acks=1&{steps}"), &["Without a working leader: 270 ms"], &[]);
 }
 
-// --- Conflicts with writes whose clients were told nothing
+// --- Conflicts with unacknowledged writes
 
 #[test]
 fn a_write_that_a_conflict_lost_stands_beside_a_conflict() {
     check("families", "", &["No leader: Acknowledged writes lost: 1", "No leader: Conflicting writes: 1"], &[]);
 }
 
-// --- Time-outs
+// --- Timeouts
 
 #[test]
 fn a_write_that_timed_out_is_without_an_answer_and_not_refused() {
@@ -177,7 +177,7 @@ fn a_write_that_timed_out_is_without_an_answer_and_not_refused() {
     check("cap", crashed, &["CP: Requests without an answer: 1"], &["CP: Refused: 1"]);
 }
 
-// --- What a run does not show
+// --- Limits of a single run
 
 #[test]
 fn a_read_can_miss_a_write_though_none_does() {
@@ -189,7 +189,7 @@ fn a_read_can_miss_a_write_though_none_does() {
 #[test]
 fn a_rule_that_would_ring_later_is_not_one_that_never_does() {
     check("alarm", "errors=0s 3%", &["Last 3 days, burn rate 1: not within the run (formula: 2.4 h)"], &[]);
-    // Half a percent is five times what may fail.
+    // An error rate of 0.5 % is five times the error budget.
     check("alarm", "errors=0s 0.5%", &["Last hour, burn rate 14.4: never (formula: never)"], &[]);
 }
 

@@ -1,10 +1,10 @@
-//! What the native tests and the tests in a browser must agree on, to the last letter: `reports.txt`, the report and
-//! the fingerprint of every lab's default, presets and promised links.
+//! The golden text that native and wasm builds must both produce exactly: `reports.txt`, with the report and
+//! fingerprint of every lab's default, presets and pinned links.
 //!
-//! A run's log is left out: its fingerprint stands for every event, `faultline report` shows them, and the model's
-//! golden traces keep their wording.
+//! Event logs are omitted. The fingerprint covers every event, `faultline report` prints them, and the model's golden
+//! traces pin their wording.
 //!
-//! The native test writes the file anew with `UPDATE_EXPECT=1`; the tests in a browser only ever read it.
+//! The native test rewrites the file with `UPDATE_EXPECT=1`. The browser tests only read it.
 
 use std::fmt::Write;
 
@@ -12,7 +12,7 @@ use faultline::content;
 use faultline::labs::EXHIBITS;
 use faultline::platform::query;
 
-/// The text that `reports.txt` must hold.
+/// Returns the expected contents of `reports.txt`.
 pub fn reports() -> String {
     let mut text = String::new();
     for exhibit in EXHIBITS {
@@ -30,7 +30,7 @@ pub fn reports() -> String {
     text
 }
 
-/// The lines of a report without each run's log, which ends where it says what the replicas hold.
+/// Removes each run's event log from a report. A log ends at the heading for the replicas' final state.
 fn without_log(report: &str) -> String {
     let is = |line: &str, heading: &str| line == heading || line.ends_with(&format!(": {heading}"));
     let mut is_in_log = false;

@@ -1,24 +1,24 @@
-//! Cuts the words into the files that travel. Each holds all that a page of one kind shows and nothing else, so that a
-//! page fetches no other page's texts, and no topic grows when another is added.
+//! Splits the course text into bundles. Each holds exactly what one kind of page shows, so that a page fetches no other
+//! page's text and adding a topic makes no other topic's bundle larger.
 //!
 //! ```text
-//! concept-<topic>   its concept, its doubts, the terms in them            the topic's page
-//! cards-<topic>     its cards, the beliefs they name, the terms in them   cards
-//! doubts            all doubts, the terms in them                        the page of doubts
-//! glossary          all terms                                             the glossary, search
-//! lists             the questions of all cards, the names of beliefs,     all cards, search, progress
-//!                   what leads to labs
-//! tonight           the cards asked most in interviews, what to say aloud  the page for the evening before one
+//! bundle            contents                                             used by
+//! concept-<topic>   its lesson, its myths, the terms they use            the topic page
+//! cards-<topic>     its cards, their misconceptions and terms            flashcards
+//! doubts            all myths, the terms they use                        the myths page
+//! glossary          all terms                                            glossary, search
+//! lists             all card prompts, misconception names, keywords      all cards, search, progress
+//! tonight           the top interview cards, with model answers          interview preparation
 //! ```
 //!
-//! A term that several topics use travels with each of them: a definition is two lines, an address that must be asked
-//! for is a wait. What only the tests ask for stays at home: what a card covers, and what its evidence shows.
+//! A term that several topics use is duplicated in each, because a definition is two lines and another request is a round
+//! trip. Data that only tests need (a card's syllabus entries and its evidence's assertions) is stripped.
 
 use std::collections::BTreeSet;
 
 use crate::types::{Asked, Block, Card, Doubt, Evidence, Inline, Kind, Line, Target, Term, Texts, TopicWords, Words};
 
-/// The files of the words, each with its name.
+/// Builds all bundles, each with its name.
 pub fn parts(words: &Words) -> Vec<(String, Texts)> {
     let glossary = Texts { terms: words.terms.clone(), ..Texts::default() };
     let doubts = doubts(words, |_| true);
@@ -31,7 +31,7 @@ pub fn parts(words: &Words) -> Vec<(String, Texts)> {
     whole.into_iter().chain(of_topics).collect()
 }
 
-/// Some doubts, in the order of their file.
+/// Bundles the myths that pass a filter, in file order.
 fn doubts(words: &Words, is_wanted: impl Fn(&Doubt) -> bool) -> Texts {
     let wanted = words.doubts.iter().filter(|doubt| is_wanted(doubt));
     let doubts = wanted.map(|doubt| Doubt { evidence: doubt.evidence.as_ref().map(without_proof), ..doubt.clone() });
@@ -55,7 +55,7 @@ fn tonight(words: &Words) -> Texts {
     asked(cards, questions, words)
 }
 
-/// Cards with what their page shows of them.
+/// Bundles cards with the misconceptions and terms that they refer to.
 fn asked(cards: Vec<&Card>, asked: Vec<Asked>, words: &Words) -> Texts {
     let distractors = cards.iter().flat_map(|card| &card.distractors);
     let beliefs: BTreeSet<&str> = distractors.map(|distractor| distractor.misconception.as_str()).collect();
@@ -82,7 +82,7 @@ fn without_proof(evidence: &Evidence) -> Evidence {
     Evidence { shows: Vec::new(), never_shows: Vec::new(), ..evidence.clone() }
 }
 
-/// Adds the terms that the texts name, with no more of them than a definition on the page shows.
+/// Adds the terms that the text links to, with only the fields that an inline definition shows.
 fn with_terms(mut texts: Texts, words: &Words) -> Texts {
     let mut named = BTreeSet::new();
     each_text(&mut texts, &mut |text| name_terms(text, &mut named));
@@ -112,7 +112,7 @@ fn name_terms(text: &[Inline], named: &mut BTreeSet<String>) {
     }
 }
 
-/// Every running text of a file.
+/// Visits all inline text in a bundle.
 fn each_text(texts: &mut Texts, act: &mut impl FnMut(&mut Vec<Inline>)) {
     for block in &mut texts.concept {
         match block {
@@ -213,7 +213,7 @@ mod tests {
         }
     }
 
-    /// What a file holds, by ids.
+    /// Summarises a bundle's contents by id.
     fn held(name: &str) -> String {
         let parts = parts(&words());
         let (_, texts) = parts.iter().find(|(part, _)| part == name).expect(name);

@@ -1,5 +1,4 @@
-//! Cards that ask for more than a word: a number, an order, a prediction. What an author writes of them, read and
-//! checked.
+//! Parses and validates numeric, ordering and prediction cards.
 //!
 //! ```text
 //! numeric = { model = "downtime", draw = { availability = ["99", "99.9"], n = "3..9" }, unit = "duration", … }
@@ -7,8 +6,8 @@
 //! predict = { lab = "quorum", scenario = "r=1&do=…", choices = [{ text = "Old", shows = "c1 read x: 1" }, …] }
 //! ```
 //!
-//! Each reading gives what the app needs and a sentence for every fault; where there are faults nothing is built, so
-//! what stands in for a value that cannot be read never leaves this package.
+//! Each function returns a message for every error. Any error fails the build, so the placeholder values used for
+//! invalid input never leave this crate.
 
 use std::collections::BTreeSet;
 
@@ -19,16 +18,16 @@ use crate::formulas::{MODELS, Signature};
 use crate::schema;
 use crate::types::{Draw, Numeric, Tolerance, Unit};
 
-/// The most values that a name can be drawn from.
+/// The maximum number of values for one variable.
 const VALUES_MAX: usize = 1_000;
-/// Names that a text can use beside what is drawn.
+/// The placeholders that a text can use besides the drawn variables.
 const COMPUTED: [&str; 2] = ["answer", "working"];
-/// How many steps there are to put in order.
+/// The allowed number of steps in an ordering card.
 pub(crate) const STEPS: std::ops::RangeInclusive<usize> = 3..=7;
-/// How many choices a prediction has.
+/// The allowed number of choices in a prediction card.
 pub(crate) const CHOICES: std::ops::RangeInclusive<usize> = 2..=4;
 
-/// A numeric card as the app reads it, and what is wrong with it.
+/// Converts a numeric card to the app's form, and returns any errors.
 pub(crate) fn numeric(numeric: &schema::Numeric) -> (Numeric, Vec<String>) {
     let mut faults = Vec::new();
     let mut note = |fault: Result<_, String>| fault.map_err(|fault| faults.push(fault)).unwrap_or_default();
@@ -55,7 +54,7 @@ pub(crate) fn numeric(numeric: &schema::Numeric) -> (Numeric, Vec<String>) {
     (Numeric { model: numeric.model.clone(), draw, unit, tolerance }, faults)
 }
 
-/// What of a card does not fit its model.
+/// Returns the mismatches between a card and its formula's signature.
 fn misfits(model: &Signature, numeric: &schema::Numeric, unit: Unit) -> Vec<String> {
     let missing = model.parameters.iter().filter(|name| !numeric.draw.contains_key(**name));
     let missing = missing.map(|name| format!("draws no `{name}`, which the model `{}` needs", model.name));
@@ -67,8 +66,7 @@ fn misfits(model: &Signature, numeric: &schema::Numeric, unit: Unit) -> Vec<Stri
     missing.chain(dimension).collect()
 }
 
-/// What is wrong with the names in a numeric card's texts: each stands for something, and what the model is given is
-/// said in the question.
+/// Checks a numeric card's placeholders: each must be defined, and the prompt must state every input of the formula.
 pub(crate) fn names_in_texts(card: &schema::Card, numeric: &schema::Numeric) -> Vec<String> {
     let mut faults = Vec::new();
     let drawn: BTreeSet<&str> = numeric.draw.keys().map(String::as_str).collect();
@@ -87,19 +85,19 @@ pub(crate) fn names_in_texts(card: &schema::Card, numeric: &schema::Numeric) -> 
     let in_prompt: BTreeSet<&str> = placeholders(&card.prompt).into_iter().collect();
     let parameters = MODELS.iter().find(|model| model.name == numeric.model).map_or(&[][..], |model| model.parameters);
     let unsaid = parameters.iter().filter(|name| numeric.draw.contains_key(**name) && !in_prompt.contains(**name));
-    // What is drawn from one value is fixed, and the prompt may say it in words.
+    // A variable with a single value is a constant, which the prompt may state in words.
     let unsaid = unsaid.filter(|name| numeric.draw[**name].as_array().is_none_or(|values| values.len() > 1));
     faults.extend(unsaid.map(|name| format!("does not say `{{{name}}}` in its prompt")));
     faults
 }
 
-/// The names in braces.
+/// Returns the `{name}` placeholders in a text.
 fn placeholders(text: &str) -> Vec<&str> {
     let parts = text.split('{').skip(1);
     parts.filter_map(|part| part.split_once('}')).map(|(name, _)| name).collect()
 }
 
-/// `["99", "99.9"]` or `"3..9"`, both ends counted.
+/// Parses a list such as `["99", "99.9"]` or an inclusive range such as `"3..9"`.
 fn values_of(name: &str, values: &Value) -> Result<Vec<String>, String> {
     let fault = || {
         let example = "[\"99\", \"99.9\"] or \"3..9\" (both ends count)";
@@ -130,7 +128,7 @@ fn unit(name: &str) -> Result<Unit, String> {
     })
 }
 
-/// `exact`, `1%`, `30 s`, `2`.
+/// Parses a tolerance such as `exact`, `1%`, `30 s` or `2`.
 fn tolerance(text: &str, unit: Unit) -> Result<Tolerance, String> {
     use crate::formulas::Dimension;
 
@@ -143,7 +141,7 @@ fn tolerance(text: &str, unit: Unit) -> Result<Tolerance, String> {
         Err(format!("has the tolerance `{text}`; write {forms}"))
     };
     if let Some(percent) = text.strip_suffix('%') {
-        // Answers are shown with four digits, and what is shown must be accepted.
+        // Answers are displayed with four digits, and the displayed value must be accepted.
         let ppm = millionths(percent.trim_end()).map(|millionths| millionths / 100);
         return ppm
             .filter(|ppm| (1_000..=500_000).contains(ppm))
@@ -169,7 +167,7 @@ fn time(text: &str) -> Option<u64> {
     Some(u64::from(millionths(number)?) * unit_us / 1_000_000)
 }
 
-/// A plain decimal in millionths.
+/// Parses a plain decimal into millionths.
 fn millionths(number: &str) -> Option<u32> {
     let (whole, fraction) = number.split_once('.').unwrap_or((number, "0"));
     let is_number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
@@ -181,7 +179,7 @@ fn millionths(number: &str) -> Option<u32> {
     whole.checked_mul(1_000_000)?.checked_add(fraction)
 }
 
-/// What is wrong with steps to put in order.
+/// Validates the steps of an ordering card.
 pub(crate) fn order(steps: &[String]) -> Vec<String> {
     let mut faults = Vec::new();
     if !STEPS.contains(&steps.len()) {
@@ -194,7 +192,7 @@ pub(crate) fn order(steps: &[String]) -> Vec<String> {
     faults
 }
 
-/// What is wrong with a prediction, apart from the names in it.
+/// Validates a prediction card, apart from its references.
 pub(crate) fn predict(predict: &schema::Predict) -> Vec<String> {
     let mut faults = Vec::new();
     if !CHOICES.contains(&predict.choices.len()) {

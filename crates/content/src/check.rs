@@ -1,4 +1,4 @@
-//! What must hold between the files: ids are unique, references lead somewhere, texts parse.
+//! Cross-file validation: ids are unique, references resolve, and Markdown parses.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -13,7 +13,7 @@ use crate::markdown::parse_inline;
 use crate::schema::*;
 use crate::types::{Block, Evidence, Inline, Target};
 
-/// Notes every fault that a single file cannot show.
+/// Runs all checks that deserialisation cannot make, and records their errors.
 pub(crate) fn check(root: &Path, content: &Content, problems: &mut Problems) {
     let mut checker = Checker { root, known: Known::of(content), sources: BTreeMap::new(), problems };
     checker.lists(content);
@@ -24,7 +24,7 @@ pub(crate) fn check(root: &Path, content: &Content, problems: &mut Problems) {
     checker.card_ids(content);
 }
 
-/// The ids that a reference may name.
+/// The ids that references may use.
 struct Known<'a> {
     topics: BTreeSet<&'a str>,
     open_topics: BTreeSet<&'a str>,
@@ -54,7 +54,7 @@ impl<'a> Known<'a> {
     }
 }
 
-/// One of the lists of [`Known`].
+/// Selects one of the sets in [`KnownIds`].
 type Ids<'a> = for<'k> fn(&'k Known<'a>) -> &'k BTreeSet<&'a str>;
 
 fn ids<'a>(ids: impl Iterator<Item = &'a Spanned<String>>) -> BTreeSet<&'a str> {
@@ -64,7 +64,7 @@ fn ids<'a>(ids: impl Iterator<Item = &'a Spanned<String>>) -> BTreeSet<&'a str> 
 struct Checker<'a, 'p> {
     root: &'a Path,
     known: Known<'a>,
-    /// The files read again to turn an offset into a line.
+    /// Source files, re-read on demand to convert offsets to line numbers.
     sources: BTreeMap<PathBuf, String>,
     problems: &'p mut Problems,
 }
@@ -121,7 +121,7 @@ impl<'a> Checker<'a, '_> {
         }
     }
 
-    /// The id of a lab is the name of a module, too.
+    /// Checks the labs. A lab's id is also a Rust module name.
     fn labs(&mut self, labs: &[Lab]) {
         for (nth, lab) in labs.iter().enumerate() {
             let at = Place::new("labs.toml", &lab.id);
@@ -156,7 +156,7 @@ impl<'a> Checker<'a, '_> {
         self.stories(&folder.join("stories.toml"), content);
     }
 
-    /// Every lab of a topic has one story.
+    /// Checks a topic's stories. Each of its labs must have exactly one.
     fn stories(&mut self, file: &Path, content: &TopicContent) {
         let labs = if content.topic.state == State::Open { content.topic.labs.as_slice() } else { &[] };
         for lab in labs {
@@ -188,7 +188,7 @@ impl<'a> Checker<'a, '_> {
         }
     }
 
-    /// A step that asks stands between two runs, and has none of its own.
+    /// Checks a question step. It must come between two runs and have none of its own.
     fn question(&mut self, at: &Place, nth: usize, story: &Story) {
         let step = &story.steps[nth - 1];
         if !(2..=4).contains(&step.choices.len()) {
@@ -253,7 +253,7 @@ impl<'a> Checker<'a, '_> {
         self.evidence(at, card.evidence.as_ref());
     }
 
-    /// What a card asks for beside a word or a choice.
+    /// Checks the fields that are specific to a card's kind.
     fn kind(&mut self, at: &Place, card: &Card) {
         let asked =
             [!card.distractors.is_empty(), card.numeric.is_some(), card.order.is_some(), card.predict.is_some()];
@@ -289,7 +289,7 @@ impl<'a> Checker<'a, '_> {
         faults.iter().for_each(|fault| self.fault(at, fault));
     }
 
-    /// What somebody reads who chose wrongly.
+    /// Checks the feedback for a wrong choice.
     fn behind(&mut self, at: &Place, misconception: Option<&String>, because: Option<&String>) {
         if let Some(belief) = misconception {
             self.known(at, "misconception", belief, |known| &known.misconceptions);
@@ -345,7 +345,7 @@ impl<'a> Checker<'a, '_> {
         self.known(at, "lab", lab, |known| &known.labs);
     }
 
-    /// Card ids are unique over all topics: saved answers know no topic.
+    /// Checks that card ids are unique across topics, because saved answers do not record the topic.
     fn card_ids(&mut self, content: &'a Content) {
         let mut seen: BTreeMap<&str, &str> = BTreeMap::new();
         for topic in &content.topics {
@@ -375,7 +375,7 @@ impl<'a> Checker<'a, '_> {
         }
     }
 
-    /// An id is part of links and of saved answers, and needs no encoding there.
+    /// Checks an id's syntax. Ids appear unencoded in URLs and saved answers.
     fn id_shape(&mut self, at: &Place) {
         let is_id = |c: char| matches!(c, 'a'..='z' | '0'..='9' | '-');
         if at.name.is_empty() || !at.name.chars().all(is_id) {
@@ -436,7 +436,7 @@ impl<'a> Checker<'a, '_> {
     }
 }
 
-/// An entry of a file.
+/// The source location and id of an entry.
 struct Place {
     file: PathBuf,
     offset: Option<usize>,
@@ -457,7 +457,7 @@ pub(crate) fn unknown(kind: &str, id: &str, ids: &BTreeSet<&str>) -> String {
     }
 }
 
-/// How many single-letter edits lie between two ids (Levenshtein 1966).
+/// Returns the edit distance between two ids (Levenshtein 1966).
 fn distance(a: &str, b: &str) -> usize {
     let b: Vec<char> = b.chars().collect();
     let mut row: Vec<usize> = (0..=b.len()).collect();

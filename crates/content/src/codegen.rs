@@ -1,7 +1,8 @@
-//! Writes what the app must know before any text is fetched, as Rust source: the map and the ids of the cards.
+//! Generates Rust source for the content index: what the app needs before it fetches any text, such as topics, labs and
+//! card ids.
 //!
-//! It becomes `&'static` data of the types in the app's `content` module. Strings go out by `{:?}`, which is valid Rust
-//! for every `&str`.
+//! The output is `&'static` data of the types in the app's `content` module. Strings are written with `{:?}`, which is
+//! valid Rust for every `&str`.
 
 use std::fmt::Write;
 
@@ -11,7 +12,7 @@ use crate::load::{Content, TopicContent};
 use crate::schema::*;
 use crate::types::Texts;
 
-/// The source of the statics. Each is one of its own, so that a program holds only those that it names.
+/// Generates the index. Each table is a separate static, so that a chunk links in only those that it uses.
 pub fn index(content: &Content) -> String {
     let mut out = String::new();
     let mut table = |name: &str, kind: &str, rows: String| {
@@ -30,8 +31,8 @@ pub fn index(content: &Content) -> String {
     out + &lab_rows(&content.labs)
 }
 
-/// Each lab as a constant, and a macro that calls another one with the ids of all. So code without a row does not
-/// compile, and neither does a row without code.
+/// Generates a constant for each lab, and a macro that passes all lab ids to another macro. A lab's code therefore does
+/// not compile without its entry in `labs.toml`, nor the entry without the code.
 fn lab_rows(labs: &[Lab]) -> String {
     let row = |Lab { id, title, question, .. }: &Lab| {
         let (name, id) = (id.get_ref().to_uppercase(), id.get_ref());
@@ -47,12 +48,12 @@ fn lab_rows(labs: &[Lab]) -> String {
     )
 }
 
-/// The build step writes the file.
+/// Generates an `include_bytes!` of a bundle that the build script writes.
 fn packed((name, _): &(String, Texts)) -> String {
     format!("({name:?}, include_bytes!(concat!(env!(\"OUT_DIR\"), \"/words/{name}.bin\")))")
 }
 
-/// The build step writes this file, too.
+/// Generates an `include_str!` of a text file that the build script writes.
 fn included_words(prefix: &str, lab: &str) -> String {
     format!("({lab:?}, include_str!(concat!(env!(\"OUT_DIR\"), \"/words/{prefix}-{lab}.txt\")))")
 }

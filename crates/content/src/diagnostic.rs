@@ -1,16 +1,16 @@
-//! What is wrong in an author's file: where, what, and what would be right.
+//! Diagnostics for errors in content files: location, problem and fix.
 
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-/// One fault in one file.
+/// An error in a content file.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Problem {
     /// The file, relative to the content folder.
     pub file: PathBuf,
-    /// The line, from 1; 0 where the whole file is meant.
+    /// The one-based line, or 0 for the whole file.
     pub line: usize,
-    /// What is wrong and what would be right, as one sentence.
+    /// The problem and its fix, in one sentence.
     pub message: String,
 }
 
@@ -20,22 +20,22 @@ impl fmt::Display for Problem {
     }
 }
 
-/// Every fault found, so that an author mends them in one go.
+/// Collects all errors, so that an author can fix them in one pass.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Problems(Vec<Problem>);
 
 impl Problems {
-    /// Notes one more fault.
+    /// Records an error.
     pub fn add(&mut self, file: &Path, line: usize, message: impl Into<String>) {
         self.0.push(Problem { file: file.to_owned(), line, message: message.into() });
     }
 
-    /// Whether nothing is wrong.
+    /// Returns whether there are no errors.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// The faults in order of file and line.
+    /// Returns the errors sorted by file and line, without duplicates.
     pub fn sorted(mut self) -> Vec<Problem> {
         self.0.sort();
         self.0.dedup();
@@ -43,7 +43,7 @@ impl Problems {
     }
 }
 
-/// The line, from 1, of a byte offset.
+/// Converts a byte offset to a one-based line number.
 pub fn line_at(text: &str, offset: usize) -> usize {
     text.as_bytes()[..offset.min(text.len())].iter().filter(|byte| **byte == b'\n').count() + 1
 }

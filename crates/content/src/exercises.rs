@@ -1,27 +1,27 @@
-//! What each lab asks its visitors: the presets and challenges of all topics, by lab, as lines of text.
+//! Serialises each lab's exercises (presets and challenges) and story as lines of text.
 //!
 //! ```text
 //! preset     id  title  claim  question  correct  belief  scenario  choice  choice …
 //! challenge  id  title  goal   start     name=value  name=value …
 //! ```
 //!
-//! Fields are apart by a tab. A lab's program reads this with a few splits: what reads the packed words would be ten
-//! kilobytes in it.
+//! Fields are tab-separated. A lab parses this with a few splits, whereas the postcard decoder would add ten kilobytes
+//! to its chunk.
 
 use crate::load::{Content, TopicContent};
 use crate::schema::{Challenge, Preset, Story, StoryStep};
 
-/// The story of every lab: its id, and a line a step.
+/// Serialises every lab's story, as the lab id and one line per step.
 ///
 /// ```text
-/// say  then  next  control  value of enough, value …  from, in ms  scenario  choice  choice …
+/// say  then  next  control  enough (space-separated)  from (ms)  scenario  choice  choice …
 /// ```
 pub fn stories(content: &Content) -> Vec<(String, String)> {
     let all = content.topics.iter().flat_map(|entry| &entry.stories);
     all.map(|story| (story.lab.get_ref().clone(), lines_of(story))).collect()
 }
 
-/// A question has the run of the step before it.
+/// Serialises a story. A question inherits the previous step's scenario.
 fn lines_of<'a>(story: &'a Story) -> String {
     let mut scenario = "";
     let line = |step: &'a StoryStep| {
@@ -31,7 +31,7 @@ fn lines_of<'a>(story: &'a Story) -> String {
     story.steps.iter().map(line).collect()
 }
 
-/// An equation stays on a line.
+/// An equals sign between non-breaking spaces, which keeps an equation on one line.
 const EQUALS: &str = "\u{a0}=\u{a0}";
 
 fn step_line(step: &StoryStep, scenario: &str) -> String {
@@ -42,7 +42,7 @@ fn step_line(step: &StoryStep, scenario: &str) -> String {
     line(&fields.into_iter().chain(choices).collect::<Vec<_>>()).replace(" = ", EQUALS)
 }
 
-/// The lessons of every lab: its id, and the lines.
+/// Serialises every lab's exercises, as the lab id and its lines.
 pub fn lessons(content: &Content) -> Vec<(String, String)> {
     let labs = content.topics.iter().flat_map(|entry| &entry.topic.labs);
     labs.map(|lab| (lab.clone(), of_lab(lab, content))).collect()
@@ -62,7 +62,7 @@ fn of_lab(lab: &str, content: &Content) -> String {
     lines
 }
 
-/// Fields on a line; what would end one is a space.
+/// Formats a tab-separated line, collapsing the whitespace in each field.
 fn line(fields: &[String]) -> String {
     let plain = |field: &String| field.split_whitespace().collect::<Vec<_>>().join(" ");
     fields.iter().map(plain).collect::<Vec<_>>().join("\t") + "\n"
@@ -83,7 +83,7 @@ fn preset_fields(preset: &Preset, content: &Content) -> Vec<String> {
     fields
 }
 
-/// The sentence that a preset breaks.
+/// Returns the text of the myth or misconception that a preset refutes.
 fn belief(id: &str, content: &Content) -> Option<String> {
     let doubt = content.doubts.iter().find(|doubt| doubt.id.get_ref() == id);
     let misconception = content.misconceptions.iter().find(|misconception| misconception.id.get_ref() == id);

@@ -1,27 +1,30 @@
-//! A run that stands in a text as a picture, written like an image in a paragraph of its own:
+//! Parses figures: lab runs embedded in a lesson, written as a Markdown image in a paragraph of its own.
 //!
 //! ```text
 //! ![Ben asks only C.](<lab:quorum?r=1&at=155ms&do=…> "from 20ms; r = 1, 2, 3; shows c1 read x: 1")
 //! ```
 //!
-//! Behind the link stand, apart by `;`:
+//! The image title holds options, separated by `;`:
 //!
-//! - `from`: where playing begins. The link's `at` is where it ends, and what is shown first.
-//! - `key = a, b, c`: a setting that can be changed beside the picture, with its values, or `off|Off` where one needs
-//!   another name. The figure opens with the first, unless the link says otherwise. `Servers that wait: key = a, b`
-//!   gives the setting another name than it has in its lab.
-//! - `shows`, at least once: a line of the report that proves the caption. `with b shows …` is one for another value of
-//!   the setting.
+//! - `from`: the time at which playback starts. It ends at the query's `at`, which is also the initial frame.
+//! - `key = a, b, c`: a setting that the student can change, with its values. Write `off|Off` to give a value a label, and
+//!   `Servers that wait: key = a, b` to override the setting's label. The figure opens with the first value unless the
+//!   query sets another.
+//! - `shows` (at least one): a line of the report that proves the caption. `with b shows …` asserts a line for another
+//!   value of the setting.
+//!
+//! A figure's initial frame is prerendered into the lesson's HTML. The code that animates it is a chunk per lab
+//! (`<lab>_picture`), which the lesson fetches once its text is readable.
 
 use crate::markdown::parse_target;
 use crate::types::{Figure, FigureControl, Inline, Target};
 
 const EXAMPLE: &str = "such as `![Ben asks only C.](<lab:quorum?r=1> \"shows Stale reads: 0\")`";
 
-/// Reads a figure from the parts of an image.
+/// Parses a figure from an image's URL, title and alt text.
 ///
 /// # Errors
-/// A sentence that names the fault and the fix.
+/// Describes the problem and its fix.
 pub(crate) fn parse(target: &str, details: &str, caption: Vec<Inline>) -> Result<Figure, String> {
     let Ok(Target::Lab(lab, query)) = parse_target(target) else {
         return Err(format!("an image is a run of a lab, {EXAMPLE}"));
@@ -62,7 +65,7 @@ pub(crate) fn parse(target: &str, details: &str, caption: Vec<Inline>) -> Result
     Ok(figure)
 }
 
-/// Sees to it that the link says with which of the values the figure opens: the first, unless it names another.
+/// Ensures that the query sets the control's initial value. It defaults to the first value.
 fn open_with(control: &FigureControl, query: &mut String) -> Result<(), String> {
     let FigureControl { key, values, .. } = control;
     let own = query.split('&').filter_map(|pair| pair.split_once('=')).find(|(name, _)| name == key);

@@ -1,29 +1,29 @@
-//! The models that a numeric card can be answered by: what each is called, what it must be given, and what comes out.
+//! Signatures of the formulas that answer numeric cards: name, parameters and result dimension.
 //!
-//! The app computes them (`src/practice/`); that both lists agree is tested there. Here they let a slip in an author's
-//! file be named with its line.
+//! The app implements the formulas (`src/study/practice/`) and tests that both lists agree. The signatures are here so
+//! that a typo in a content file can be reported with its line.
 
 use crate::types::Unit;
 
-/// What comes out of a model.
+/// The dimension of a formula's result.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Dimension {
-    /// A length of time.
+    /// A duration.
     Time,
-    /// A chance or a part of a whole.
+    /// A probability or fraction.
     Share,
-    /// A number of things, whole or not.
+    /// A count, not necessarily an integer.
     Count,
 }
 
-/// What an author must know of a model.
+/// A formula's signature.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Signature {
-    /// What `model` names.
+    /// The value of a card's `model` key.
     pub name: &'static str,
-    /// What must be drawn for it.
+    /// The variables that a card must draw.
     pub parameters: &'static [&'static str],
-    /// What comes out.
+    /// The dimension of the result.
     pub dimension: Dimension,
 }
 
@@ -31,7 +31,7 @@ const fn of(name: &'static str, parameters: &'static [&'static str], dimension: 
     Signature { name, parameters, dimension }
 }
 
-/// Every model, by subject.
+/// All formulas, grouped by subject.
 pub const MODELS: &[Signature] = {
     use Dimension::{Count, Share, Time};
     &[
@@ -57,7 +57,7 @@ pub const MODELS: &[Signature] = {
         of("mod_moved", &["before", "after"], Share),
         of("ring_moved", &["before", "after"], Share),
         of("ring_unevenness", &["nodes", "tokens"], Share),
-        // Throughput and waiting.
+        // Throughput and latency.
         of("speedup", &["n", "writes"], Count),
         of("in_flight", &["rate", "time"], Count),
         of("response_time", &["service", "utilisation"], Time),
@@ -76,7 +76,7 @@ pub const MODELS: &[Signature] = {
 };
 
 impl Unit {
-    /// What numbers in this unit are of.
+    /// Returns the unit's dimension.
     pub fn dimension(self) -> Dimension {
         match self {
             Unit::Duration | Unit::Ms => Dimension::Time,

@@ -1,19 +1,19 @@
-//! The words of Faultline, from the files an author edits to typed data.
+//! The content compiler: parses and validates the authors' files in `content/`, and produces typed data for the app.
 //!
 //! ```text
 //! content/*.toml, content/<topic>/{concept.md, cards.toml, presets.toml, stories.toml}
-//!     ──load──▶ Content ──check──▶ Vec<Problem>          (file, line, fault, fix)
+//!     ──load──▶ Content ──check──▶ Vec<Diagnostic>   (file, line, problem, fix)
 //!                  │
-//!                  ├──index──▶ Rust source: the map, the presets, the ids of the cards    (in the app)
-//!                  └──words──▶ Words ──parts──▶ Texts: files of texts, packed by postcard    (fetched when needed)
+//!                  ├──codegen──▶ Rust source: topics, labs and card ids            (compiled into the app)
+//!                  └──catalog──▶ Catalog ──bundles──▶ Texts, encoded with postcard  (fetched on demand)
 //! ```
 //!
-//! All parsing happens here, at build time, so that no Markdown or TOML parser travels to the browser. The checks see
-//! what a file alone can tell: ids, references, shapes. Whether an answer is *true* is not their business: the tests
-//! run each card's evidence and each preset.
+//! All parsing happens at build time, so that the browser needs no Markdown or TOML parser for the course. The checks are
+//! static: ids, references and structure. Whether an answer is *true* is left to the tests, which run each card's evidence
+//! and each preset.
 //!
-//! Left out: translations. One language stands in `content/`, and an id never changes, so that another can be laid
-//! beside it.
+//! There are no translations yet. `content/` holds one language, and ids never change, so that another can be added beside
+//! it.
 
 #![warn(missing_docs)]
 

@@ -1,4 +1,4 @@
-//! Reads the content folder: every file once, every fault noted.
+//! Loads the content folder, collecting the errors of all files.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -12,10 +12,10 @@ use crate::markdown::{parse_blocks, parse_inline};
 use crate::schema::*;
 use crate::types::{self, Block, Evidence, Inline, Kind, TopicWords, Words};
 
-/// Everything that the authors wrote, checked.
+/// All content, parsed and validated.
 #[derive(Debug, Default)]
 pub struct Content {
-    /// The map, in teaching order; planned topics have no cards.
+    /// The topics, in teaching order. Planned topics have no cards.
     pub topics: Vec<TopicContent>,
     /// The labs, in teaching order.
     pub labs: Vec<Lab>,
@@ -23,19 +23,19 @@ pub struct Content {
     pub pillars: Vec<Pillar>,
     /// The glossary, sorted by title.
     pub terms: Vec<Term>,
-    /// The named wrong beliefs.
+    /// The named misconceptions.
     pub misconceptions: Vec<Misconception>,
-    /// Statements of the notes that do not hold as written.
+    /// Statements in the source notes that are not true as written.
     pub doubts: Vec<Doubt>,
-    /// Every question and concept of the notes.
+    /// Every question and concept in the source notes.
     pub syllabus: Vec<SyllabusEntry>,
-    /// What people type when they look for a lab or a card.
+    /// Search keywords for labs and cards.
     pub finds: Vec<FoundBy>,
-    /// For whoever has an interview tomorrow, in the order asked.
+    /// The interview questions, in the order asked.
     pub tonight: Vec<AskedTonight>,
 }
 
-/// One topic with all that its folder holds.
+/// A topic and the contents of its folder.
 #[derive(Debug)]
 pub struct TopicContent {
     /// Its row in `topics.toml`.
@@ -53,7 +53,7 @@ pub struct TopicContent {
 }
 
 impl Content {
-    /// The ids of the syllabus entries that no card covers, in the order of the syllabus.
+    /// Returns the ids of the syllabus entries that no card covers, in syllabus order.
     pub fn uncovered(&self) -> Vec<&str> {
         let cards = self.topics.iter().flat_map(|topic| &topic.cards);
         let covered: Vec<&str> = cards.flat_map(|card| &card.syllabus).map(String::as_str).collect();
@@ -63,7 +63,7 @@ impl Content {
 }
 
 impl Content {
-    /// The texts, as the app reads them.
+    /// Converts the content to the types that the app reads.
     pub fn words(&self) -> Words {
         Words {
             topics: self
@@ -156,7 +156,7 @@ fn card_words(card: &Card) -> types::Card {
     found
 }
 
-/// The first choice is what happens: the answer, and its line the evidence.
+/// Fills in a prediction card. The first choice is the answer, and its report line is the evidence.
 fn predict_words(predict: &Predict, card: &mut types::Card) {
     let (lab, scenario) = (predict.lab.clone(), predict.scenario.clone());
     let lines: Vec<String> = predict.choices.iter().map(|choice| choice.shows.clone()).collect();
@@ -179,7 +179,7 @@ fn predict_words(predict: &Predict, card: &mut types::Card) {
     card.kind = Kind::Predict(types::Predict { lab, scenario, shows: lines });
 }
 
-/// A text that the checks have let through.
+/// Parses inline Markdown that has already been validated.
 fn text(source: &str) -> Vec<Inline> {
     parse_inline(source).unwrap_or_default()
 }
@@ -194,10 +194,10 @@ impl TopicContent {
     }
 }
 
-/// Reads and checks the content folder.
+/// Loads and validates the content folder.
 ///
 /// # Errors
-/// Every fault of every file, sorted by file and line.
+/// Returns all errors of all files, sorted by file and line.
 pub fn load(root: &Path) -> Result<Content, Vec<Problem>> {
     let mut reader = Reader { root, problems: Problems::default() };
     let mut content = Content {

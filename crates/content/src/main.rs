@@ -1,5 +1,5 @@
-//! Writes the texts as pages fetch them: `faultline-content AUTHORS-FOLDER FOLDER`. The development server calls it
-//! after a change, because compiling the app for a sentence would take too long.
+//! Compiles the content on its own: `faultline-content CONTENT-DIR OUT-DIR`. The development server runs this after an
+//! edit, because recompiling the app for one sentence would take too long.
 
 use std::path::Path;
 use std::process::ExitCode;

@@ -1,14 +1,14 @@
-//! The Markdown that authors may write, and the tree it becomes.
+//! Parses the Markdown subset that authors may write into an AST.
 //!
-//! A small part of Markdown on purpose: what it leaves out (raw HTML, nested lists) is named as a fault and not
-//! dropped. Links carry a scheme of our own beside `https:`:
+//! The subset is deliberately small. Unsupported syntax (raw HTML, nested lists) is reported as an error rather than
+//! dropped. Links use custom schemes as well as `https:`:
 //!
 //! ```text
 //! [MTBF](term:mtbf)  [quorums](topic:quorums)  [try it](lab:availability?d=a 99% | b 99%)
 //! [cards](cards:reliability)  [what holds](doubt:four-nines-a-week)
 //! ```
 //!
-//! An image in a paragraph of its own is a run of a lab; see `figures`.
+//! An image in a paragraph of its own is a lab run; see `figures`.
 
 use std::ops::Range;
 
@@ -16,13 +16,13 @@ use crate::figures;
 use crate::types::{Block, Inline, Target};
 use pulldown_cmark::{BlockQuoteKind, CowStr, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 
-/// A fault and the byte offset at which it stands.
+/// A byte offset and an error message.
 pub type TextFault = (usize, String);
 
-/// Parses a card's or a definition's text.
+/// Parses the inline text of a card or definition.
 ///
 /// # Errors
-/// Everything that is not running text, such as a list, is a fault.
+/// Anything but a single paragraph, such as a list, is an error.
 pub fn parse_inline(text: &str) -> Result<Vec<Inline>, Vec<TextFault>> {
     let mut reader = Reader::new(text);
     let mut parts = Vec::new();
@@ -35,10 +35,10 @@ pub fn parse_inline(text: &str) -> Result<Vec<Inline>, Vec<TextFault>> {
     reader.finish(parts)
 }
 
-/// Parses a concept text.
+/// Parses a lesson.
 ///
 /// # Errors
-/// Every part of Markdown that is not listed in [`Block`] is a fault.
+/// Any syntax that [`Block`] cannot represent is an error.
 pub fn parse_blocks(text: &str) -> Result<Vec<Block>, Vec<TextFault>> {
     let mut reader = Reader::new(text);
     let mut blocks = Vec::new();
@@ -83,7 +83,7 @@ impl<'a> Reader<'a> {
             Event::Start(Tag::Paragraph) => {
                 let figure = self.figure();
                 let text = self.inlines(TagEnd::Paragraph);
-                // Nothing is left of the paragraph of a figure, not even of one with a fault.
+                // A figure consumes its whole paragraph, even if it has an error.
                 figure.or_else(|| (!text.is_empty()).then_some(Block::Paragraph(text)))
             }
             Event::Start(Tag::Heading { level, id, attrs, .. }) => Some(self.heading(level, id, &attrs, at)),
@@ -129,7 +129,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// An image that is all of a paragraph.
+    /// Parses an image at the start of a paragraph as a figure.
     fn figure(&mut self) -> Option<Block> {
         let Some((Event::Start(Tag::Image { dest_url, title, .. }), range)) = self.events.get(self.position).cloned()
         else {
@@ -215,7 +215,7 @@ impl<'a> Reader<'a> {
         Block::Table { head, rows }
     }
 
-    /// Reads running text up to `end`. Tight and loose list items read the same.
+    /// Parses inline text up to `end`. Tight and loose list items give the same result.
     fn inlines(&mut self, end: TagEnd) -> Vec<Inline> {
         let mut parts = Vec::new();
         while let Some((event, at)) = self.next() {
@@ -244,8 +244,7 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// Keeps a number, or the name in braces that stands for one, and its unit on one line: the space between them becomes
-/// one that does not break.
+/// Joins a number or `{placeholder}` to its unit with a non-breaking space.
 fn typeset(text: &str) -> String {
     const UNITS: [&str; 8] = ["%", "ms", "s", "min", "h", "d", "kB", "nines"];
     let mut words = text.split(' ');

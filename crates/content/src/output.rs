@@ -1,4 +1,4 @@
-//! The files that the app is made from, in a folder: `index.rs`, and in `words/` the texts that pages fetch.
+//! Writes the compiler's output: `index.rs`, and in `words/` the files that pages fetch.
 
 use std::path::Path;
 use std::{fs, io};
@@ -8,15 +8,15 @@ use crate::codegen::index;
 use crate::exercises::{lessons, stories};
 use crate::load::Content;
 
-/// The file that is compiled into the app. As long as it stays the same, only texts have changed.
+/// The file that is compiled into the app. If it is unchanged, only text has changed.
 const INDEX: &str = "index.rs";
-/// The folder of the texts.
+/// The folder of the fetched files.
 const WORDS: &str = "words";
 
-/// Writes all of them.
+/// Writes the index, text bundles, exercises and stories into `folder`.
 ///
 /// # Errors
-/// A file that cannot be written.
+/// Fails if a file cannot be written.
 pub fn write(content: &Content, folder: &Path) -> io::Result<()> {
     let words = folder.join(WORDS);
     fs::create_dir_all(&words)?;

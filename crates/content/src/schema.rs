@@ -1,7 +1,7 @@
-//! The shapes of the TOML files, as their authors write them.
+//! The schema of the TOML content files.
 //!
-//! Each entry's `id` keeps its place in the file (`Spanned`), so that a fault found later can name a line. Unknown keys
-//! are faults: a misspelt `distractor` must not vanish silently.
+//! Each entry's `id` is `Spanned`, so that later checks can report a line number. Unknown keys are errors, so that a
+//! misspelt `distractor` does not vanish silently.
 
 use serde::Deserialize;
 use toml::Spanned;
@@ -14,7 +14,7 @@ macro_rules! entries {
         #[derive(Debug, Default, Deserialize)]
         #[serde(deny_unknown_fields)]
         pub struct $file {
-            /// The entries, in the order of the file.
+            /// The entries, in file order.
             #[serde(default)]
             pub $key: Vec<$entry>,
         }
@@ -48,32 +48,32 @@ entries! {
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Lab {
-    /// Its name in links, and that of its folder in the source.
+    /// The lab's id in URLs, which is also its source folder's name.
     pub id: Spanned<String>,
     /// The id of its topic.
     pub topic: String,
-    /// What it is called.
+    /// The display name.
     pub title: String,
-    /// What it answers.
+    /// The question that the lab answers.
     pub question: String,
-    /// Whether a first visit keeps it for times without a network.
+    /// Whether the service worker precaches the lab on a first visit.
     #[serde(default)]
     pub is_kept_at_once: bool,
-    /// How to teach with it.
+    /// Teaching notes.
     pub guide: Guide,
 }
 
-/// What a lecturer wants to know of a lab.
+/// Teaching notes for a lab. Its `Debug` output is the generated Rust source, so the names must match the app's type.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Guide {
-    /// How long to plan for its story with a vote and a discussion.
+    /// The time to allow for the story with a vote and a discussion.
     pub minutes: u8,
-    /// What students can do afterwards.
+    /// The learning objective.
     pub aim: String,
-    /// What they often believe before, wrongly.
+    /// A common misconception that the lab corrects.
     pub belief: String,
-    /// What to ask them.
+    /// A question to ask the class.
     pub ask: String,
 }
 
@@ -81,7 +81,7 @@ pub struct Guide {
 #[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Presets {
-    /// The presets, in the order shown.
+    /// The presets, in display order.
     #[serde(default)]
     pub presets: Vec<Preset>,
     /// The challenges, easiest first.
@@ -93,82 +93,82 @@ pub struct Presets {
 #[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Stories {
-    /// The stories, one a lab.
+    /// The stories, one per lab.
     #[serde(default)]
     pub stories: Vec<Story>,
 }
 
-/// What a lab's page opens with: a few steps, each a sentence and a run.
+/// The guided steps that a lab opens with, each a caption and a run.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Story {
     /// The lab's id.
     pub lab: Spanned<String>,
-    /// The steps, in the order shown.
+    /// The steps, in order.
     pub steps: Vec<StoryStep>,
 }
 
-/// A step of a story: a sentence with its run, or a question about the run of the next step.
+/// A story step: a caption with its run, or a question about the next step's run.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct StoryStep {
-    /// What happens, or what is asked.
+    /// The caption or question.
     pub say: String,
-    /// What came of it, once the run has been played.
+    /// The outcome, shown once the run has played.
     #[serde(default)]
     pub then: String,
-    /// The button that leads on. A question has none: its choices lead on.
+    /// The label of the "next" button. A question has none, because its choices advance.
     #[serde(default)]
     pub next: String,
-    /// The lab's link query, readable; its `at` is where the playing ends. A question is asked over the run of the step
-    /// before.
+    /// The lab's query string, unencoded. Playback ends at its `at`. A question has none and shows the previous step's
+    /// run.
     pub scenario: Option<String>,
-    /// Where the playing begins, in milliseconds.
+    /// The time at which playback starts, in milliseconds.
     #[serde(default)]
     pub from_ms: u32,
-    /// The setting that the button of the step before moves, by its key. It is marked on the page. Without `then` and
-    /// `enough`, the sentence holds whatever the reader makes of it.
+    /// The key of the setting that changed since the previous step, which the page highlights. Without `then` and
+    /// `enough`, the caption must be true for any value of it.
     #[serde(default)]
     pub control: String,
-    /// Further values of `control` with which the sentences hold.
+    /// Other values of `control` for which the text is still true.
     #[serde(default)]
     pub enough: Vec<String>,
-    /// Lines of the report that prove the sentences, with each value of `enough`.
+    /// Report lines that prove the text. They are checked for each value in `enough` too.
     #[serde(default)]
     pub shows: Vec<String>,
-    /// Lines that it must not have.
+    /// Lines that the report must not contain.
     #[serde(default)]
     pub never_shows: Vec<String>,
-    /// What the run of the next step may come to; the first is what it does.
+    /// Predictions for the next step's run. The first is the correct one.
     #[serde(default)]
     pub choices: Vec<Guess>,
 }
 
-/// What a reader may expect of the next step.
+/// A choice in a story's question.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Guess {
-    /// On its button.
+    /// The button's label.
     pub text: String,
-    /// A part of the report that stands there if and only if it happens.
+    /// A substring that is in the report if and only if the prediction is true.
     pub shows: String,
 }
 
-/// One topic of the map.
+/// A course topic.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Topic {
     /// The name of its folder and of its page.
     pub id: Spanned<String>,
-    /// Shown name.
+    /// The display name.
     pub title: String,
     /// The question that the topic answers.
     pub question: String,
-    /// One or two sentences for the map.
+    /// One or two sentences for the course map.
     pub summary: String,
-    /// Whether it can be visited yet.
+    /// Whether the topic is published.
     pub state: State,
-    /// Ids of the labs whose rows name it.
+    /// The ids of the topic's labs, filled in from `labs.toml`.
     #[serde(skip)]
     pub labs: Vec<String>,
     /// Ids of the pillars that it teaches.
@@ -176,13 +176,13 @@ pub struct Topic {
     pub pillars: Vec<String>,
 }
 
-/// Whether a topic can be visited.
+/// A topic's publication state.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum State {
-    /// It has a folder with a concept and cards.
+    /// Published, with a folder that has a lesson and cards.
     Open,
-    /// It stands on the map only.
+    /// Listed in the course map only.
     Planned,
 }
 
@@ -190,9 +190,9 @@ pub enum State {
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Pillar {
-    /// Stable name.
+    /// Stable id.
     pub id: Spanned<String>,
-    /// Shown name.
+    /// The display name.
     pub title: String,
     /// One sentence.
     pub line: String,
@@ -202,84 +202,83 @@ pub struct Pillar {
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Term {
-    /// Stable name; texts link to it by `term:id`.
+    /// Stable id. Text links to it as `term:id`.
     pub id: Spanned<String>,
-    /// Shown name.
+    /// The display name.
     pub title: String,
     /// Inline Markdown.
     pub definition: String,
-    /// Other spellings that a search finds.
+    /// Synonyms and other spellings, for search.
     #[serde(default)]
     pub also: Vec<String>,
-    /// Words under which the search finds it although they do not mean the same, such as its opposite.
+    /// Search keywords that are not synonyms, such as the term's opposite.
     #[serde(default)]
     pub finds: Vec<String>,
     /// Ids of the topics it belongs to.
     #[serde(default)]
     pub topics: Vec<String>,
-    /// Where the definition comes from.
+    /// The source of the definition.
     pub source: Option<String>,
 }
 
-/// What people type when they look for a lab or a card.
+/// Search keywords for a lab or card.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FoundBy {
     /// The id of the lab or the card.
     pub id: Spanned<String>,
-    /// Words and phrases that do not stand in its title and its question.
+    /// Words and phrases that are not already in its title or question.
     pub finds: Vec<String>,
 }
 
-/// A question that is asked most in interviews.
+/// A common interview question.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AskedTonight {
     /// The id of the card that asks it.
     pub card: Spanned<String>,
-    /// What it is about, in a word or two.
+    /// The subject, in a word or two.
     pub name: String,
-    /// What the interviewer asks.
+    /// The interviewer's question.
     pub asks: String,
-    /// Inline Markdown: what one would say aloud, in about two sentences. What the interviewer listens for is
-    /// emphasised.
+    /// Inline Markdown: a spoken model answer of about two sentences, with the key terms emphasised.
     pub say: String,
-    /// Where the card's run begins to play, where it stands while one guesses, and where it has answered, in
-    /// milliseconds; nothing where nothing moves.
+    /// Three times in the card's run, in milliseconds: where playback starts, where it pauses for the prediction, and
+    /// where the answer is visible. All zero if the run is not animated.
     #[serde(default)]
     pub moments_ms: [u32; 3],
-    /// What stands there while one guesses, where nothing moves: a link query of the card's lab.
+    /// For a run that is not animated: the lab query to show during the prediction.
     #[serde(default)]
     pub before: String,
 }
 
-/// A belief that does not hold, named so that cards can share it.
+/// A misconception, named so that several cards can share it.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Misconception {
-    /// Stable name.
+    /// Stable id.
     pub id: Spanned<String>,
-    /// The belief, as a sentence.
+    /// The misconception, as a sentence.
     pub name: String,
     /// Inline Markdown: why it is wrong.
     pub explanation: String,
 }
 
-/// A statement of the notes that does not hold as written.
+/// A myth: a statement in the source notes that is not true as written.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Doubt {
-    /// Stable name; texts link to it by `doubt:id`.
+    /// Stable id. Text links to it as `doubt:id`.
     pub id: Spanned<String>,
     /// The topic on whose page it is shown.
     pub topic: String,
-    /// The label of the note.
+    /// The label of the source note.
     pub source: String,
-    /// What the note says, paraphrased.
+    /// The note's statement, paraphrased.
     pub says: String,
-    /// Inline Markdown: what holds.
+    /// Inline Markdown: the correction.
     pub holds: String,
-    /// The run that shows it.
+    /// The run that proves the correction.
     pub evidence: Option<Evidence>,
 }
 
@@ -287,9 +286,9 @@ pub struct Doubt {
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SyllabusEntry {
-    /// Stable name.
+    /// Stable id.
     pub id: Spanned<String>,
-    /// The label of the note.
+    /// The label of the source note.
     pub source: String,
     /// The question or concept.
     pub prompt: String,
@@ -302,40 +301,40 @@ fn yes() -> bool {
     true
 }
 
-/// A question card.
+/// A flashcard.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Card {
-    /// Stable name, unique over all topics; saved answers refer to it.
+    /// Stable id, unique across topics. Saved answers refer to it.
     pub id: Spanned<String>,
     /// The syllabus entries that it covers.
     pub syllabus: Vec<String>,
     /// Inline Markdown.
     pub prompt: String,
-    /// Inline Markdown; none where `order` or `predict` says it.
+    /// Inline Markdown. Absent for ordering and prediction cards.
     pub answer: Option<String>,
     /// Inline Markdown, shown with the answer.
     pub why: Option<String>,
-    /// Wrong choices; with at least one the card offers choices.
+    /// Wrong choices. With at least one, the card is multiple choice.
     #[serde(default)]
     pub distractors: Vec<Distractor>,
-    /// A number is asked for.
+    /// Makes this a numeric card.
     pub numeric: Option<Numeric>,
-    /// Steps are to be put in this order.
+    /// Makes this an ordering card, with the steps in the correct order.
     pub order: Option<Vec<String>>,
-    /// A run is to be predicted.
+    /// Makes this a prediction card.
     pub predict: Option<Predict>,
     /// The run that proves the answer.
     pub evidence: Option<Evidence>,
 }
 
-/// A question whose numbers are drawn.
+/// A numeric question with randomly drawn inputs.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Numeric {
-    /// The model that answers it.
+    /// The name of the formula that computes the answer.
     pub model: String,
-    /// What each name in braces is drawn from: `["99", "99.9"]`, or `"3..9"` with both ends.
+    /// The values for each `{placeholder}`: a list such as `["99", "99.9"]`, or an inclusive range such as `"3..9"`.
     pub draw: std::collections::BTreeMap<String, toml::Value>,
     /// `duration`, `percent`, `count`, `share` or `ms`.
     pub unit: String,
@@ -349,23 +348,23 @@ pub struct Numeric {
 pub struct Predict {
     /// The lab's id.
     pub lab: String,
-    /// The lab's link query.
+    /// The lab's query string.
     pub scenario: String,
-    /// What may happen; the first is what does.
+    /// The possible outcomes. The first is the correct one.
     pub choices: Vec<Prediction>,
 }
 
-/// What a run may come to.
+/// A possible outcome of a run.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Prediction {
     /// Inline Markdown.
     pub text: String,
-    /// A part of the report that stands there if and only if it happens.
+    /// A substring that is in the report if and only if this outcome occurs.
     pub shows: String,
-    /// The id of the belief behind it.
+    /// The id of the misconception behind this choice.
     pub misconception: Option<String>,
-    /// Inline Markdown: why it is wrong here, in the place of the belief's explanation.
+    /// Inline Markdown: why the choice is wrong. Overrides the misconception's explanation.
     pub wrong_because: Option<String>,
 }
 
@@ -375,23 +374,23 @@ pub struct Prediction {
 pub struct Distractor {
     /// Inline Markdown.
     pub text: String,
-    /// The id of the belief behind it.
+    /// The id of the misconception behind this choice.
     pub misconception: Option<String>,
-    /// Inline Markdown: why it is wrong here, in the place of the belief's explanation.
+    /// Inline Markdown: why the choice is wrong. Overrides the misconception's explanation.
     pub wrong_because: Option<String>,
-    /// The run that shows that it is wrong.
+    /// A run that refutes the choice.
     pub refuted: Option<Refuted>,
 }
 
-/// The run that shows that a choice is wrong.
+/// A run that refutes a wrong choice.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Refuted {
-    /// The lab's id; that of the card's evidence where absent.
+    /// The lab's id. Defaults to the lab of the card's evidence.
     pub lab: Option<String>,
-    /// The lab's link query.
+    /// The lab's query string.
     pub scenario: String,
-    /// Substrings of the report.
+    /// Substrings that must be in the report.
     #[serde(default)]
     pub shows: Vec<String>,
     /// Substrings that must not be in the report.
@@ -400,7 +399,7 @@ pub struct Refuted {
 }
 
 impl Refuted {
-    /// The run, in the lab that it names or in that of the card.
+    /// Converts to [`Evidence`], taking the lab from the card's evidence if none is given.
     pub fn evidence(&self, of_card: Option<&Evidence>) -> Evidence {
         Evidence {
             lab: self.lab.clone().or(of_card.map(|evidence| evidence.lab.clone())).unwrap_or_default(),
@@ -411,50 +410,50 @@ impl Refuted {
     }
 }
 
-/// A state of a lab that proves a point, with a prediction to make first.
+/// A lab configuration that demonstrates a point, with a prediction question to answer first.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Preset {
-    /// Stable name.
+    /// Stable id.
     pub id: Spanned<String>,
-    /// The lab; the topic's first one where absent.
+    /// The lab's id. Defaults to the topic's first lab.
     pub lab: Option<String>,
-    /// Shown name.
+    /// The display name.
     pub title: String,
-    /// What it proves, in a sentence.
+    /// The point that it demonstrates, in one sentence.
     pub claim: String,
-    /// The lab's link query.
+    /// The lab's query string.
     pub scenario: String,
-    /// What the student predicts.
+    /// The prediction question.
     pub question: String,
     /// The answers to choose from.
     pub choices: Vec<String>,
-    /// The index of the right one.
+    /// The index of the correct choice.
     pub correct: usize,
-    /// Substrings of the report.
+    /// Substrings that must be in the report.
     #[serde(default)]
     pub shows: Vec<String>,
     /// Substrings that must not be in the report.
     #[serde(default)]
     pub never_shows: Vec<String>,
-    /// The id of a doubt or a misconception that it breaks.
+    /// The id of the myth or misconception that it refutes.
     pub belief: Option<String>,
 }
 
-/// A goal that the page can mark.
+/// A goal that the lab page checks automatically.
 #[derive(Debug, Clone, Deserialize)]
 pub struct Challenge {
-    /// Stable name.
+    /// Stable id.
     pub id: Spanned<String>,
-    /// The lab; the topic's first one where absent.
+    /// The lab's id. Defaults to the topic's first lab.
     pub lab: Option<String>,
-    /// Shown name.
+    /// The display name.
     pub title: String,
     /// The goal, in a sentence.
     pub goal: String,
-    /// Where it starts: the lab's link query.
+    /// The starting configuration, as a query string.
     pub start: String,
-    /// The lab's own conditions, by name: `availability_min = "99.99"`.
+    /// Lab-specific success conditions, such as `availability_min = "99.99"`.
     #[serde(flatten)]
     pub conditions: std::collections::BTreeMap<String, toml::Value>,
 }

@@ -1,10 +1,10 @@
-//! The words as the app reads them: texts parsed, references checked.
+//! The content types that the app reads, with Markdown parsed and references checked.
 //!
-//! They travel as packed files, apart from the program, and are fetched when a page needs them.
+//! They are serialised with postcard into text bundles, which pages fetch on demand.
 
 use serde::{Deserialize, Serialize};
 
-/// A piece of running text.
+/// An inline Markdown node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Inline {
     /// Plain text.
@@ -19,38 +19,38 @@ pub enum Inline {
     Link(Target, Vec<Inline>),
 }
 
-/// Where a link leads.
+/// A link's target.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Target {
     /// A glossary term, by id.
     Term(String),
     /// A topic's page, by id.
     Topic(String),
-    /// A lab, by id, at the state of a link query.
+    /// A lab, by id, with a query string.
     Lab(String, String),
     /// A topic's cards, by the topic's id.
     Cards(String),
-    /// A doubt, by id.
+    /// A myth, by id.
     Doubt(String),
-    /// Another site.
+    /// An external URL.
     Web(String),
 }
 
-/// A block of a concept text.
+/// A block-level Markdown node in a lesson.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Block {
     /// `## Text {#id covers=a,b}`
     Heading {
         /// 2 or 3.
         level: u8,
-        /// The anchor on the page.
+        /// The heading's anchor.
         id: String,
-        /// The syllabus entries that the section covers; known at build time only.
+        /// The syllabus entries that the section covers. Only available at build time.
         #[serde(skip)]
         covers: Vec<String>,
-        /// The heading itself.
+        /// The heading's text.
         text: Vec<Inline>,
-        /// Where it stands in the file, from 1; known at build time only.
+        /// The one-based source line. Only available at build time.
         #[serde(skip)]
         line: usize,
     },
@@ -60,63 +60,62 @@ pub enum Block {
     List {
         /// Whether it is numbered.
         is_ordered: bool,
-        /// One running text an item.
+        /// The inline text of each item.
         items: Vec<Vec<Inline>>,
     },
     /// A table.
     Table {
-        /// The cells of the head.
+        /// The header cells.
         head: Vec<Vec<Inline>>,
         /// The rows' cells.
         rows: Vec<Vec<Vec<Inline>>>,
     },
-    /// A quotation.
+    /// A block quote.
     Quote(Vec<Inline>),
-    /// A block of code.
+    /// A code block.
     Code(String),
-    /// A run that is shown: `![caption](lab:quorum?…)`.
+    /// An embedded lab run: `![caption](lab:quorum?…)`.
     Figure(Figure),
-    /// An aside in the margin: `> [!NOTE]`.
+    /// A margin note: `> [!NOTE]`.
     Note(Vec<Inline>),
-    /// What one would say aloud in an interview: `> [!TIP]`.
+    /// A spoken model answer for an interview: `> [!TIP]`.
     Say(Vec<Inline>),
 }
 
-/// A run that stands in a text as a picture, with what its reader can do to it.
+/// A lab run embedded in a lesson, with optional playback and one control.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Figure {
     /// The lab's id.
     pub lab: String,
-    /// The lab's link query, readable and not percent-encoded. Its `at` is the moment that is shown first, and where
-    /// playing ends.
+    /// The lab's query string, not percent-encoded. Its `at` is the initial frame and the end of playback.
     pub query: String,
-    /// Where playing begins, in milliseconds; none where nothing moves.
+    /// The time at which playback starts, in milliseconds. `None` for a static figure.
     pub from_ms: Option<u32>,
-    /// The setting that can be changed beside it.
+    /// The setting that the student can change.
     pub control: Option<FigureControl>,
-    /// What there is to be seen.
+    /// The caption.
     pub caption: Vec<Inline>,
-    /// Lines of the report that prove the caption; known at build time only.
+    /// Report lines that prove the caption. Only available at build time.
     #[serde(skip)]
     pub shows: Vec<String>,
-    /// The same for other values of the control, each with its value.
+    /// Report lines for other values of the control, as value and line. Only available at build time.
     #[serde(skip)]
     pub shows_with: Vec<(String, String)>,
 }
 
-/// A setting of a lab with a few values to choose from.
+/// A figure's control: a lab setting with a few values to choose from.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FigureControl {
-    /// The setting's key in the lab's links.
+    /// The setting's query key.
     pub key: String,
-    /// What stands before the values; empty where the lab's own label suits.
+    /// The control's label, or empty to use the lab's own.
     pub label: String,
-    /// The values as they stand in links, each with how it is shown.
+    /// The options, as URL value and label.
     pub values: Vec<(String, String)>,
 }
 
 impl Block {
-    /// Its running texts, in reading order.
+    /// Returns the block's inline texts in reading order.
     pub fn texts(&self) -> Vec<&[Inline]> {
         match self {
             Block::Heading { text, .. }
@@ -132,194 +131,194 @@ impl Block {
     }
 }
 
-/// All texts of the playground.
+/// All course text, before it is split into bundles.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Words {
-    /// The texts of the open topics, in teaching order.
+    /// The published topics, in teaching order.
     pub topics: Vec<TopicWords>,
     /// The glossary, sorted by title.
     pub terms: Vec<Term>,
-    /// Named beliefs that do not hold.
+    /// The named misconceptions.
     pub misconceptions: Vec<Misconception>,
-    /// Statements of the notes that do not hold as written.
+    /// Statements in the source notes that are not true as written.
     pub doubts: Vec<Doubt>,
-    /// What people type when they look for a lab or a card, by its id.
+    /// Search keywords, by lab or card id.
     pub finds: Vec<Line>,
-    /// The questions asked most in interviews, each with the id of its card.
+    /// The most common interview questions, each with its card's id.
     pub tonight: Vec<(String, Asked)>,
 }
 
-/// The texts of one file that travels: what pages of one kind show. See `parts`.
+/// The contents of one text bundle: the text for one kind of page. See the `bundles` module.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Texts {
-    /// A topic's concept text.
+    /// A topic's lesson.
     pub concept: Vec<Block>,
-    /// What the notes say on the topic, and what holds.
+    /// A topic's myths, or all of them.
     pub doubts: Vec<Doubt>,
-    /// A topic's cards, in their order.
+    /// The cards, in order.
     pub cards: Vec<Card>,
-    /// The beliefs that the cards name.
+    /// The misconceptions that the cards refer to.
     pub misconceptions: Vec<Misconception>,
-    /// The terms that the texts name; in the glossary's file all of them.
+    /// The terms that the text links to. The glossary bundle has all terms.
     pub terms: Vec<Term>,
-    /// The questions of the cards, for lists of them.
+    /// Card prompts, for lists.
     pub prompts: Vec<Line>,
-    /// The beliefs by name, for lists of them.
+    /// Misconception names, for lists.
     pub beliefs: Vec<Line>,
-    /// What people type when they look for a lab or a card, by its id.
+    /// Search keywords, by lab or card id.
     pub finds: Vec<Line>,
-    /// What an interviewer asks, for each of the cards.
+    /// The interview question for each of `cards`.
     pub asked: Vec<Asked>,
 }
 
-/// What is asked in an interview, beside a card that predicts a run.
+/// An interview question, shown with a prediction card.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Asked {
-    /// What it is about.
+    /// The subject, in a word or two.
     pub name: String,
-    /// What the interviewer asks.
+    /// The interviewer's question.
     pub asks: String,
-    /// What one would say aloud; what is listened for is emphasised.
+    /// A spoken model answer, with the key terms emphasised.
     pub say: Vec<Inline>,
-    /// Where the run begins to play, where it stands while one guesses, and where it has answered; zeros where nothing
-    /// moves.
+    /// Three times in the run, in milliseconds: where playback starts, where it pauses for the prediction, and where
+    /// the answer is visible. All zero if the run is not animated.
     pub moments_ms: [u32; 3],
-    /// What stands there while one guesses where nothing moves: a query of the card's lab, or nothing.
+    /// For a run that is not animated: the lab query to show during the prediction, or empty.
     pub before: String,
 }
 
-/// What a list shows of a thing: plain words.
+/// A list entry: an id with plain text.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Line {
-    /// The thing's id.
+    /// The id of the card, lab or misconception.
     pub id: String,
-    /// The words.
+    /// The plain text.
     pub text: String,
 }
 
-/// A topic's texts.
+/// A topic's lesson and cards.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TopicWords {
-    /// The topic.
+    /// The topic's id.
     pub id: String,
-    /// Its concept text.
+    /// The lesson.
     pub concept: Vec<Block>,
-    /// Its cards, in the order of the file.
+    /// The cards, in file order.
     pub cards: Vec<Card>,
 }
 
 /// A glossary entry.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Term {
-    /// Stable name.
+    /// Stable id.
     pub id: String,
-    /// Shown name.
+    /// The display name.
     pub title: String,
-    /// What it means.
+    /// The definition.
     pub definition: Vec<Inline>,
-    /// Other spellings that a search finds.
+    /// Synonyms and other spellings, for search.
     pub also: Vec<String>,
-    /// What else it is found by.
+    /// Other search keywords.
     pub finds: Vec<String>,
     /// The topics it belongs to.
     pub topics: Vec<String>,
-    /// Where the definition comes from.
+    /// The source of the definition.
     pub source: Option<String>,
 }
 
-/// A named belief that does not hold.
+/// A named misconception.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Misconception {
-    /// Stable name.
+    /// Stable id.
     pub id: String,
-    /// The belief, as a sentence.
+    /// The misconception, as a sentence.
     pub name: String,
-    /// Why it is wrong.
+    /// The explanation of why it is wrong.
     pub explanation: Vec<Inline>,
 }
 
-/// A belief in quotation marks, with a space behind it; nothing for none.
+/// Returns a misconception in quotation marks with a trailing space, or an empty string for empty input.
 pub fn quoted(belief: &str) -> String {
     if belief.is_empty() { String::new() } else { format!("“{belief}” ") }
 }
 
-/// What a note says, and what holds.
+/// A myth from the source notes, with its correction.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Doubt {
-    /// Stable name.
+    /// Stable id.
     pub id: String,
-    /// The topic on whose page it stands.
+    /// The topic on whose page it is shown.
     pub topic: String,
-    /// The label of the note.
+    /// The label of the source note.
     pub source: String,
-    /// What the note says, paraphrased.
+    /// The note's statement, paraphrased.
     pub says: String,
-    /// What holds.
+    /// The correction.
     pub holds: Vec<Inline>,
-    /// The run that shows it.
+    /// The run that proves the correction.
     pub evidence: Option<Evidence>,
 }
 
-/// A question card.
+/// A flashcard.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Card {
-    /// Stable name; saved answers refer to it.
+    /// Stable id. Saved answers refer to it.
     pub id: String,
     /// The syllabus entries that it covers.
     pub syllabus: Vec<String>,
-    /// What is asked for.
+    /// The kind of question.
     pub kind: Kind,
-    /// The question. In a numeric card it has `{names}` of what is drawn.
+    /// The question. In a numeric card it has `{placeholders}` for the drawn values.
     pub prompt: Vec<Inline>,
-    /// The answer: the right choice, the steps in their order, what the run shows. In a numeric card it has `{names}`.
+    /// The correct choice, the ordered steps or the run's outcome. In a numeric card it has `{placeholders}`.
     pub answer: Vec<Inline>,
-    /// A second paragraph, shown with the answer; may be empty. In a numeric card it has `{names}`.
+    /// An explanation shown with the answer, possibly empty. In a numeric card it has `{placeholders}`.
     pub why: Vec<Inline>,
-    /// The wrong choices, of a prediction too.
+    /// The wrong choices of a multiple-choice or prediction card.
     pub distractors: Vec<Distractor>,
-    /// The run that proves the answer; of a prediction the run itself. In a numeric card it has `{names}`.
+    /// The run that proves the answer, or the run to predict. In a numeric card it has `{placeholders}`.
     pub evidence: Option<Evidence>,
 }
 
-/// What a card asks for.
+/// The kind of question that a card asks.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Kind {
-    /// The answer from memory; the student says how well it was known.
+    /// Free recall, which the student assesses.
     #[default]
     Recall,
-    /// One of the answer and the distractors.
+    /// Multiple choice between the answer and the distractors.
     Choice,
-    /// A number, of which each asking draws another.
+    /// A calculation, with inputs drawn afresh each time.
     Numeric(Numeric),
-    /// Steps to put in order: here they stand in it.
+    /// Steps to sort, stored in the correct order.
     Order(Vec<Vec<Inline>>),
-    /// What a run will show: one of the answer and the distractors.
+    /// Multiple choice about the outcome of a run.
     Predict(Predict),
 }
 
-/// A question whose numbers are drawn, and the model that answers it.
+/// A numeric question with randomly drawn inputs.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Numeric {
-    /// Its name; see `models`.
+    /// The name of the formula that computes the answer. See the `formulas` module.
     pub model: String,
-    /// What is drawn, by name.
+    /// The random variables.
     pub draw: Vec<Draw>,
-    /// In what the answer is said.
+    /// The unit of the answer.
     pub unit: Unit,
-    /// How far off an answer may be.
+    /// The accepted error.
     pub tolerance: Tolerance,
 }
 
-/// The values that a name stands for, each as likely as another.
+/// A variable that is drawn uniformly from a list of values.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Draw {
-    /// As in `{name}`.
+    /// The placeholder's name, as in `{name}`.
     pub name: String,
-    /// At least one, as they stand in the text.
+    /// The values as written in the text. Never empty.
     pub values: Vec<String>,
 }
 
-/// In what a numeric answer is said.
+/// The unit of a numeric answer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Unit {
     /// `43 min 12 s`
@@ -335,7 +334,7 @@ pub enum Unit {
 }
 
 impl Card {
-    /// The question in plain words, for lists: what is drawn is left open, as in “Up … % of the time”.
+    /// Returns the prompt as plain text, for lists. Placeholders become ellipses, as in “Up … % of the time”.
     pub fn title(&self) -> String {
         let text = plain(&self.prompt);
         if !matches!(self.kind, Kind::Numeric(_)) {
@@ -348,7 +347,7 @@ impl Card {
 }
 
 impl Unit {
-    /// All, with their names.
+    /// All units, with their names in content files.
     pub const ALL: [(&'static str, Unit); 5] = [
         ("duration", Unit::Duration),
         ("percent", Unit::Percent),
@@ -358,12 +357,12 @@ impl Unit {
     ];
 }
 
-/// How far off an answer may be.
+/// The accepted error of a numeric answer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Tolerance {
-    /// Millionths of the answer; of a share, of the smaller of it and of what is left of the whole.
+    /// Parts per million of the answer. For a fraction, of the smaller of the value and its complement.
     Relative(u32),
-    /// Microseconds of a time, millionths of a number.
+    /// Microseconds for a duration, or millionths for a count.
     Absolute(u64),
 }
 
@@ -372,41 +371,41 @@ pub enum Tolerance {
 pub struct Predict {
     /// The lab's id.
     pub lab: String,
-    /// The lab's link query, readable and not percent-encoded.
+    /// The lab's query string, not percent-encoded.
     pub scenario: String,
-    /// By which part of the report each choice would show: of the answer, then of each distractor.
+    /// The report substring that confirms each choice: first the answer's, then each distractor's.
     pub shows: Vec<String>,
 }
 
-/// A wrong choice and the belief behind it.
+/// A wrong choice and its feedback.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Distractor {
     /// The choice.
     pub text: Vec<Inline>,
-    /// The misconception's id; empty if none is behind the choice.
+    /// The id of the misconception behind the choice, or empty.
     pub misconception: String,
-    /// Why the choice is wrong here; empty if the misconception's explanation says it.
+    /// The explanation of why the choice is wrong, or empty to use the misconception's.
     pub because: Vec<Inline>,
-    /// The run that shows that it is wrong.
+    /// A run that refutes the choice.
     pub refuted: Option<Evidence>,
 }
 
 impl Distractor {
-    /// The id of the misconception behind the choice.
+    /// Returns the id of the misconception behind the choice, if any.
     pub fn belief(&self) -> Option<&str> {
         Some(self.misconception.as_str()).filter(|id| !id.is_empty())
     }
 }
 
-/// A run of a lab, with what its report must and must not show.
+/// A lab run with assertions about its report.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Evidence {
     /// The lab's id.
     pub lab: String,
-    /// The lab's link query, readable and not percent-encoded: `d=a 99.9% | b 99.9%&seed=7`.
+    /// The lab's query string, not percent-encoded: `d=a 99.9% | b 99.9%&seed=7`.
     pub scenario: String,
-    /// Substrings of the report.
+    /// Substrings that must be in the report.
     #[serde(default)]
     pub shows: Vec<String>,
     /// Substrings that must not be in the report.
@@ -415,30 +414,30 @@ pub struct Evidence {
 }
 
 impl Words {
-    /// The doubt of that id.
+    /// Looks up a myth by id.
     pub fn doubt(&self, id: &str) -> Option<&Doubt> {
         self.doubts.iter().find(|doubt| doubt.id == id)
     }
 
-    /// Every card with the id of its topic.
+    /// Returns every card with its topic's id.
     pub fn cards(&self) -> impl Iterator<Item = (&str, &Card)> {
         self.topics.iter().flat_map(|topic| topic.cards.iter().map(|card| (topic.id.as_str(), card)))
     }
 }
 
 impl Texts {
-    /// Packs the texts for the file that travels.
+    /// Serialises the bundle with postcard.
     pub fn pack(&self) -> Vec<u8> {
         postcard::to_allocvec(self).expect("strings and lists can be packed")
     }
 
-    /// Unpacks a file; `None` if it is not whole or of another version.
+    /// Deserialises a bundle. Returns `None` if it is truncated or from another version.
     pub fn unpack(bytes: &[u8]) -> Option<Texts> {
         postcard::from_bytes(bytes).ok()
     }
 }
 
-/// The words of a text without their form, for searching and for titles.
+/// Strips the formatting from inline text, for search and titles.
 pub fn plain(text: &[Inline]) -> String {
     text.iter()
         .map(|part| match part {

@@ -1,6 +1,8 @@
-//! Does long jobs in a thread beside the page, one at a time. `xtask/tools/jobs.js` calls it.
+//! The wasm module that runs long jobs in a Web Worker, one at a time. `xtask/tools/jobs.js` calls its exports.
 //!
-//! It is a package of its own because it is compiled for speed, and all that pages load is compiled for size.
+//! It is a separate package because it is optimised for speed, whereas everything that pages load is optimised for
+//! size. The script calls `go_on` in a loop and checks for a stop message every 30 ms. A stopped job keeps its state,
+//! so that it can resume.
 
 use std::cell::RefCell;
 
@@ -17,29 +19,29 @@ use faultline_model::protocols::raft::Raft;
 use faultline_model::protocols::single_leader::SingleLeader;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// How much is done between two looks at the clock, in units of a job: some milliseconds of the dearest ones.
+/// The number of work units between clock checks: a few milliseconds for the most expensive jobs.
 const UNITS: u32 = 2_000;
 
 thread_local! {
     static SLOT: RefCell<JobSlot> = RefCell::default();
 }
 
-/// There is nothing to do before somebody asks.
+/// The module only responds to calls from its script.
 fn main() {}
 
-/// Takes an order, or says how far the job is that is to go on.
+/// Handles a request to start a task or resume the current one, and returns a progress report.
 #[wasm_bindgen]
 pub fn ask(question: &str) -> String {
     SLOT.with_borrow_mut(|slot| slot.ask(question))
 }
 
-/// Does a little of the job.
+/// Advances the job by one slice, and returns a report.
 #[wasm_bindgen]
 pub fn go_on() -> String {
     SLOT.with_borrow_mut(JobSlot::go_on)
 }
 
-/// The job that a worker has.
+/// The worker's current job.
 #[derive(Default)]
 struct JobSlot(Option<Begun>);
 
@@ -48,7 +50,7 @@ type Begun = Box<dyn Job<Output = String>>;
 impl JobSlot {
     fn ask(&mut self, question: &str) -> String {
         if question != GO_ON {
-            // The last job gives back its memory before the next one takes any.
+            // Free the previous job's memory before the next one allocates.
             self.0 = None;
             self.0 = begin(question);
         }
@@ -84,7 +86,7 @@ fn begin_as<T: Task + 'static>(order: &str) -> Option<Begun> {
     Some(Box::new(Written { job, write: |output| message::written(output) }))
 }
 
-/// A job whose result is written as text.
+/// A job whose result is serialised as text.
 struct Written<J: Job> {
     job: J,
     write: fn(&J::Output) -> String,

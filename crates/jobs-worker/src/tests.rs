@@ -1,4 +1,4 @@
-//! A pool and its workers in one thread, with the messages that they send in a browser.
+//! Tests the pool and its workers on a single thread, exchanging the same messages as in a browser.
 
 use std::fmt::Debug;
 use std::rc::{Rc, Weak};
@@ -20,14 +20,14 @@ use faultline_model::world::Setup;
 
 use super::*;
 
-/// A worker, with what its script does.
+/// A fake worker that mimics the worker script.
 #[derive(Default)]
 struct Thread {
     is_ready: bool,
     slot: JobSlot,
-    /// The number of the task that it works on.
+    /// The id of the running task.
     going: Option<String>,
-    /// What is on its way to the page.
+    /// Messages in flight to the main thread.
     outbox: Vec<String>,
 }
 
@@ -53,7 +53,7 @@ impl Thread {
     }
 }
 
-/// The workers that were started, by their numbers.
+/// The spawned workers, by id.
 type Threads = Vec<(u32, Weak<RefCell<Thread>>)>;
 
 struct Browser {
@@ -81,7 +81,8 @@ impl Browser {
         self.alive().iter().filter(|(_, thread)| thread.borrow().going.is_some()).count()
     }
 
-    /// The page hears each worker, the last one first. Then that worker does a little, which is heard in the next turn.
+    /// Delivers each worker's messages, last worker first, then advances that worker. Its report arrives in the next
+    /// tick.
     fn turn(&mut self) {
         for (number, thread) in self.alive().into_iter().rev() {
             if !std::mem::replace(&mut thread.borrow_mut().is_ready, true) {
@@ -126,7 +127,7 @@ fn question<P: Searched>(protocol: P, property: Property) -> Question<P> {
     Question::new(protocol, Setup::default(), 3, property)
 }
 
-/// A plan that takes some twenty turns.
+/// A rebalancing task that takes about twenty ticks.
 fn plan(seed: u64) -> rebalance::Setup {
     rebalance::Setup { n_keys: 10_000, seed, ..rebalance::Setup::default() }
 }

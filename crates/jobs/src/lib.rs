@@ -1,8 +1,8 @@
-//! Long jobs that a page gives to workers: what they are ([`tasks`], [`placing`]), what page and worker say to each
-//! other ([`message`]), and which worker does what ([`pool`]).
+//! Long jobs that can be offloaded to Web Workers: the task types ([`tasks`], [`placement_job`]), the wire protocol
+//! ([`message`]) and the scheduler ([`pool`]).
 //!
-//! Nothing here knows a browser. The page's side is the module `work::workers` of the app, and the worker's side is
-//! `crates/jobs-worker`, where the tests play both.
+//! This crate has no browser dependencies. The main thread's side is the app's `platform::jobs::pool`. The worker's
+//! side is `crates/jobs-worker`, whose tests exercise both.
 
 pub mod message;
 pub mod placement_job;
@@ -13,18 +13,18 @@ use faultline_model::job::Job;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-/// All that a job depends on, so that it can be begun in another thread.
+/// A serialisable description of a job, from which a worker can start it.
 pub trait Task: Serialize + DeserializeOwned {
-    /// Tells a worker which type to read.
+    /// The tag that tells a worker which type to deserialise.
     const KIND: Kind;
-    /// What the job finds.
+    /// The job's result.
     type Output: Serialize + DeserializeOwned;
 
-    /// Begins the job; none if a worker cannot do it as the page would.
+    /// Creates the job. Returns `None` if a worker could not reproduce the main thread's result.
     fn job(self) -> Option<impl Job<Output = Self::Output> + 'static>;
 }
 
-/// The types of tasks.
+/// The type tag of a [`Task`].
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub enum Kind {
     ConsensusSearch,

@@ -1,36 +1,36 @@
-//! What a page and a worker say to each other.
+//! The wire protocol between the main thread and job workers.
 //!
-//! They speak in text, as with the programs of readers, so one script answers for both (`xtask/tools/answers.js`). It
-//! puts a number and a new line before each question and its answers. Tasks and results are postcard's bytes, a
-//! character for each. Page and worker come from one folder of one build, so the form needs no version.
+//! Messages are text, as for the script worker, so that one script serves both (`xtask/tools/answers.js`). It prefixes
+//! each request and its replies with an id and a newline. Tasks and results are postcard bytes, one character per byte.
+//! Both sides come from the same build, so the format needs no version.
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::{Kind, Task};
 
-/// Halts a worker's job, which keeps what it has done. It has no number, and no answer.
+/// Pauses a worker's job, which keeps its state. This message has no id and gets no reply.
 pub const STOP: &str = "stop";
-/// Asks a worker to go on with the job that it has.
+/// Resumes a worker's job.
 pub const GO_ON: &str = "go on";
-/// What stands before a task, before how far it is, and before its result.
+/// The prefixes of a task, a progress report and a result.
 const BEGIN: &str = "begin ";
 const UNDERWAY: &str = "underway ";
 const DONE: &str = "done ";
 
-/// What a worker says of a job.
+/// A worker's report on its job.
 #[derive(Debug, PartialEq)]
 pub enum Report<'a> {
-    /// How far it is, in thousandths.
+    /// Progress in thousandths.
     Underway(u16),
-    /// Its result, for [`output`].
+    /// The encoded result, for [`decode_output`].
     Done(&'a str),
-    /// The worker has no such job.
+    /// The worker has no job, or cannot run the task.
     Refused,
 }
 
 impl Report<'_> {
-    /// As the worker sends it.
+    /// Serialises the report.
     pub fn to_text(&self) -> String {
         match self {
             Report::Underway(done_permille) => format!("{UNDERWAY}{done_permille}"),
@@ -39,34 +39,34 @@ impl Report<'_> {
         }
     }
 
-    /// What cannot be read counts as a refusal.
+    /// Parses a report. Malformed input counts as a refusal.
     pub fn from_text(text: &str) -> Report<'_> {
         let underway = text.strip_prefix(UNDERWAY).and_then(|done| done.parse().ok()).map(Report::Underway);
         underway.or(text.strip_prefix(DONE).map(Report::Done)).unwrap_or(Report::Refused)
     }
 }
 
-/// Asks a worker to begin a task.
+/// Encodes a request to start a task.
 pub fn order<T: Task>(task: &T) -> String {
     [BEGIN, &written(&(T::KIND, task))].concat()
 }
 
-/// The type of the task in an order.
+/// Decodes the type tag of a request.
 pub fn kind(order: &str) -> Option<Kind> {
     read(order.strip_prefix(BEGIN)?)
 }
 
-/// The task in an order.
+/// Decodes the task of a request.
 pub fn task<T: Task>(order: &str) -> Option<T> {
     read::<(Kind, T)>(order.strip_prefix(BEGIN)?).map(|(_, task)| task)
 }
 
-/// The result in a [`Report::Done`].
+/// Decodes the result in a [`Report::Done`].
 pub fn output<T: Task>(text: &str) -> Option<T::Output> {
     read(text)
 }
 
-/// A value as text. If it cannot be written, the text is empty and cannot be read.
+/// Encodes a value as text. On failure it returns an empty string, which does not decode.
 pub fn written(value: &impl Serialize) -> String {
     postcard::to_allocvec(value).unwrap_or_default().into_iter().map(char::from).collect()
 }

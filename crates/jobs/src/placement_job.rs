@@ -1,7 +1,8 @@
-//! Keys, their requests, and the shards that each strategy puts them on, as one job.
+//! The key placement job: generates keys and traffic, and assigns them to shards under each strategy.
 //!
-//! A million keys and their requests take tens of megabytes, so they stay in the thread that made them. The result has
-//! the sums of the shards, and the few keys that a page shows. The keys are kept while other settings change.
+//! A million keys and their traffic take tens of megabytes, so they stay in the thread that generated them, and are
+//! cached while other settings change. The result has only per-shard totals and the few keys that the page draws.
+//! Imported keys are placed on the main thread, which already has them.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -20,18 +21,18 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Kind, Task};
 
-/// From how many keys those that are drawn are picked, by their order.
+/// The size of the sample from which the displayed keys are chosen.
 const PICKED: usize = 2_000;
 
-/// Which keys are placed, and how.
+/// The inputs of a placement job.
 #[derive(Clone, Copy, Serialize, Deserialize)]
 pub struct PlacingTask {
-    /// Its seed is also that of the requests and the shards.
+    /// The dataset. Its seed also seeds the traffic and the shards.
     pub dataset: Dataset,
     pub access: Access,
     pub n_shards: u32,
     pub salting: Option<Salting>,
-    /// How many keys are drawn at most.
+    /// The maximum number of keys displayed.
     pub n_drawn: usize,
 }
 
@@ -44,64 +45,64 @@ impl Task for PlacingTask {
     }
 }
 
-/// A request whose way is looked at.
+/// A kind of query whose fan-out is measured.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Asked {
-    /// For one key.
+    /// A point lookup.
     Point,
-    /// For the next [`N_NEXT`] keys.
+    /// A range scan of the next [`N_NEXT`] keys.
     Next,
-    /// For what belongs together: a user's posts of a week, an hour's readings.
+    /// A query for related keys, such as a user's posts in one week or an hour of sensor readings.
     Group,
 }
 
-/// How many keys [`Asked::Next`] asks for.
+/// The number of keys that [`QueryKind::Next`] scans.
 pub const N_NEXT: u16 = 100;
 
 impl Asked {
-    /// All of them, in the order in which they are looked at.
+    /// All kinds, in the order in which they are measured.
     pub const ALL: [Asked; 3] = [Asked::Point, Asked::Next, Asked::Group];
 }
 
-/// Keys on shards, as far as it does not depend on the nodes.
+/// The result of a placement job. It does not depend on the number of nodes.
 #[derive(Debug, PartialEq, Serialize, Deserialize)]
 pub struct Placed {
-    /// None for own keys.
+    /// `None` for imported keys.
     pub kind: Option<DataKind>,
     pub n_keys: usize,
     pub placer: Rc<Placer>,
-    /// With the hottest names salted, if any are; in the order of the strategies.
+    /// The loads per strategy, after any salting.
     pub loads: Vec<ShardLoads>,
-    /// Without salt; empty where nothing is salted.
+    /// The loads before salting. Empty if nothing is salted.
     pub unsalted: Vec<ShardLoads>,
-    /// The names that are salted, the hottest first.
+    /// The salted names, hottest first.
     pub hot: Vec<HotName>,
-    /// What requests touch, by [`Asked`] and in the order of the strategies.
+    /// The shards that each [`QueryKind`] touches, per strategy.
     pub touched: Vec<(Asked, Vec<Touched>)>,
-    /// Those that are drawn, in key order.
+    /// The displayed keys, in key order.
     pub drawn: Vec<Picked>,
-    /// The key that most requests are for.
+    /// The key with the most requests.
     pub hottest: Picked,
 }
 
-/// A key that a page shows, with its requests of a day.
+/// A displayed key with its daily reads and writes.
 #[derive(Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Picked {
-    /// Its place among all keys.
+    /// The key's index in the dataset.
     pub at: u32,
     pub key: Vec<u8>,
     pub reads: u32,
     pub writes: u32,
 }
 
-/// The placing of all keys.
+/// The placement job's state machine.
 pub struct Work {
     task: PlacingTask,
-    /// None for own keys.
+    /// `None` for imported keys.
     kind: Option<DataKind>,
-    /// What the rows of own keys say besides.
+    /// The extra columns of imported keys.
     read: Option<Rc<ImportedKeys>>,
-    /// None once all is done.
+    /// `None` once the job has finished.
     step: Option<Step>,
 }
 
@@ -168,7 +169,7 @@ impl Job for Work {
 }
 
 impl Work {
-    /// Begins with the keys of the task's data set, or with people's own: these, and what their rows say besides.
+    /// Creates the job for the task's dataset, or for imported keys and their extra columns.
     pub fn new(task: PlacingTask, own: Option<(Rc<Keys>, Rc<ImportedKeys>)>) -> Work {
         let (keys, read) = own.unzip();
         let mut work = Work { task, kind: read.is_none().then_some(task.dataset.kind), read, step: None };
@@ -179,7 +180,7 @@ impl Work {
         work
     }
 
-    /// What comes once the keys are there. Own keys may bring their reads, writes or both.
+    /// Starts the traffic phase. Imported keys may supply their own reads, writes or both.
     fn share(&self, keys: Rc<Keys>) -> Step {
         if let Some(ImportedKeys { reads: Some(reads), writes: Some(writes), .. }) = self.read.as_deref() {
             let traffic = Traffic { reads: reads.clone(), writes: writes.clone() };
@@ -189,7 +190,7 @@ impl Work {
         Step::Share(keys, sharing)
     }
 
-    /// What comes once the requests are there.
+    /// Starts the placement phase.
     fn place(&self, keys: Rc<Keys>, mut traffic: Traffic) -> Step {
         let read = self.read.as_deref();
         if let Some(reads) = read.and_then(|read| read.reads.clone()) {
@@ -207,7 +208,7 @@ impl Work {
         Step::Place(loads(&data, placer.clone()), data, placer)
     }
 
-    /// What comes once all keys are on shards.
+    /// Starts the salting phase, or skips to measuring fan-out.
     fn salted(&self, data: Data, placed: Placed) -> Step {
         match self.task.salting {
             Some(salting) => {
@@ -239,13 +240,13 @@ impl Placed {
         }
     }
 
-    /// The key that requests begin at: before the middle, as there a boundary of shards is likely.
+    /// Returns the key at which queries start. It is a little before the median, where a shard boundary is likely.
     pub fn middle(&self) -> &[u8] {
         self.drawn.get(self.drawn.len() * 43 / 100).map_or(&[], |picked| &picked.key)
     }
 }
 
-/// The key with most requests, the first of equals.
+/// Returns the index of the key with the most requests. The first one wins a tie.
 fn hottest(traffic: &Traffic) -> Option<u32> {
     let requests =
         traffic.reads.iter().zip(&traffic.writes).map(|(reads, writes)| u64::from(*reads) + u64::from(*writes));
@@ -253,7 +254,7 @@ fn hottest(traffic: &Traffic) -> Option<u32> {
     (0..).zip(requests).reduce(hotter).map(|(at, _)| at)
 }
 
-/// The look at the next request.
+/// Starts measuring the next query's fan-out.
 fn look(keys: Rc<Keys>, placed: Placed) -> Step {
     let middle = placed.middle();
     let request = match Asked::ALL[placed.touched.len()] {
@@ -264,11 +265,11 @@ fn look(keys: Rc<Keys>, placed: Placed) -> Step {
     Step::Touch(touch(request, keys.clone(), placed.placer.clone()), keys, placed)
 }
 
-/// What belongs together, by the kind of the keys.
+/// Builds the query for related keys, which depends on the dataset's kind.
 fn group(placed: &Placed) -> Request {
     let middle = placed.middle();
     match placed.kind {
-        // The busiest user of all, in the week from the 90th day on.
+        // The busiest user's posts in the week from day 90.
         Some(DataKind::Posts) => Request::posts_in_week(busiest_poster(placed), 90 * DAY_S),
         Some(DataKind::Sensors) => Request::Range(middle[..13].to_vec(), [&middle[..13], b":9"].concat()),
         Some(DataKind::Users) => Request::Range(middle[..10].to_vec(), [&middle[..10], b":"].concat()),
@@ -280,7 +281,7 @@ fn group(placed: &Placed) -> Request {
     }
 }
 
-/// The user who posts most, as far as the drawn keys tell: the one with the longest run of them.
+/// Estimates the user with the most posts, as the one with the longest run among the displayed keys.
 fn busiest_poster(placed: &Placed) -> u32 {
     let (mut best, mut best_run, mut run, mut last) = (0, 0, 0, u32::MAX);
     for user in placed.drawn.iter().map(|picked| poster(&picked.key)) {
@@ -294,16 +295,16 @@ fn busiest_poster(placed: &Placed) -> u32 {
 }
 
 thread_local! {
-    /// The keys that were made last.
+    /// The most recently generated keys.
     static MADE: RefCell<Option<(Dataset, Rc<Keys>)>> = const { RefCell::new(None) };
 }
 
-/// The keys of a data set, if they are the ones that were made last.
+/// Returns the cached keys, if they belong to this dataset.
 fn made(dataset: Dataset) -> Option<Rc<Keys>> {
     MADE.with_borrow(|made| made.as_ref().filter(|(it, _)| *it == dataset).map(|(_, keys)| keys.clone()))
 }
 
-/// Keys to draw, evenly over their order: picked by number, put in order, and every so-many-th of them taken.
+/// Picks keys to display, evenly spaced in key order: samples by index, sorts the sample, and takes every nth key.
 fn drawn(keys: &Keys, n_drawn: usize) -> Vec<u32> {
     let (n, n_picked) = (keys.len(), keys.len().min(PICKED));
     let mut picked: Vec<u32> = Vec::with_capacity(n_picked);

@@ -1,51 +1,51 @@
-//! Which worker does what.
+//! The worker pool's scheduler.
 //!
-//! An errand is the tasks of one job. Tasks wait in the order in which they came, and a worker has one at a time.
-//! Workers are started when tasks wait. The first one starts alone: it fetches the program, and the others are given
-//! that.
+//! A batch is the set of tasks of one job. Tasks wait in a FIFO queue, and each worker runs one at a time. Workers are
+//! spawned on demand. The first one starts alone: it fetches and compiles the wasm module, which is then passed to the
+//! others.
 //!
-//! A worker whose errand is stopped keeps its task, so that it can go on later. It uses no core meanwhile, so another
-//! worker may take its place.
+//! A worker whose batch is stopped keeps its task so that it can resume. It uses no core meanwhile, so another worker
+//! may take its place.
 //!
-//! If any worker fails, all are ended and every errand has failed. The page then does its jobs itself.
+//! If any worker fails, all are terminated and every batch fails. The main thread then runs the jobs itself.
 
 use std::ops::Range;
 
 use crate::message::{GO_ON, Report, STOP};
 
-/// The way to a worker, which is ended when this is dropped.
+/// A message channel to a worker. Dropping it terminates the worker.
 pub trait Line {
     /// Sends a message.
     fn post(&self, text: &str);
 }
 
-/// Starts the worker of that number, if it can be started. The pool waits for [`Pool::hear_ready`].
+/// Spawns the worker with the given id, if possible. The pool then waits for [`Pool::on_ready`].
 pub type Start<L> = Box<dyn FnMut(u32) -> Option<L>>;
 
-/// The numbers of an errand's tasks.
+/// The task ids of one job.
 pub type Errand = Range<u32>;
 
-/// Where an errand stands.
+/// The status of a [`Batch`].
 #[derive(Debug, PartialEq)]
 pub enum Stand<'a> {
-    /// No worker has begun it.
+    /// No worker has started on it.
     Waiting,
-    /// How far it is, in thousandths.
+    /// Progress in thousandths.
     Underway(u16),
-    /// The results, in the order of the tasks.
+    /// The results, in task order.
     Done(Vec<&'a str>),
-    /// It will not be done.
+    /// The batch failed or was cancelled.
     Failed,
 }
 
-/// Workers and their tasks.
+/// A pool of workers with a task queue.
 pub struct Pool<L> {
-    /// How many workers work at a time.
+    /// The maximum number of busy workers.
     size: u32,
     start: Start<L>,
     workers: Vec<Worker<L>>,
     tasks: Vec<Entry>,
-    /// The last number that a worker or a task was given.
+    /// The last id given to a worker or task.
     n_numbers: u32,
     has_failed: bool,
 }
@@ -64,7 +64,7 @@ struct Entry {
 }
 
 enum State {
-    /// With its order.
+    /// Queued, with its encoded request.
     Waiting(String),
     Sent,
     Underway(u16),
@@ -72,23 +72,23 @@ enum State {
 }
 
 impl<L: Line> Pool<L> {
-    /// A pool that leaves one of so many cores to the page. It has one worker at least.
+    /// Creates a pool that leaves one of `n_cores` to the main thread, but has at least one worker.
     pub fn new(n_cores: u32, start: Start<L>) -> Pool<L> {
         let size = n_cores.saturating_sub(1).max(1);
         Pool { size, start, workers: Vec::new(), tasks: Vec::new(), n_numbers: 0, has_failed: false }
     }
 
-    /// How many workers work at a time.
+    /// Returns the maximum number of busy workers.
     pub fn size(&self) -> u32 {
         self.size
     }
 
-    /// Whether a worker has started.
+    /// Returns whether any worker is ready.
     pub fn is_ready(&self) -> bool {
         self.workers.iter().any(|worker| worker.is_ready)
     }
 
-    /// Takes the orders of a job's tasks.
+    /// Queues a job's encoded requests.
     pub fn send(&mut self, orders: Vec<String>) -> Errand {
         let errand = self.n_numbers + 1..self.n_numbers + 1 + orders.len() as u32;
         self.n_numbers = errand.end - 1;
@@ -101,7 +101,7 @@ impl<L: Line> Pool<L> {
         errand
     }
 
-    /// Where an errand stands.
+    /// Returns a batch's status.
     pub fn stand(&self, errand: &Errand) -> Stand<'_> {
         let (mut n_tasks, mut sum, mut is_begun, mut results) = (0, 0, false, Vec::new());
         for task in self.tasks.iter().filter(|task| errand.contains(&task.number)) {
@@ -124,7 +124,7 @@ impl<L: Line> Pool<L> {
         }
     }
 
-    /// Stops an errand, or lets it go on.
+    /// Stops or resumes a batch.
     pub fn set_stopped(&mut self, errand: &Errand, is_stopped: bool) {
         self.tasks
             .iter_mut()
@@ -140,7 +140,7 @@ impl<L: Line> Pool<L> {
         self.deal();
     }
 
-    /// Forgets an errand, and frees its workers.
+    /// Cancels a batch and frees its workers.
     pub fn cancel(&mut self, errand: &Errand) {
         self.tasks.retain(|task| !errand.contains(&task.number));
         for worker in &mut self.workers {
@@ -151,17 +151,17 @@ impl<L: Line> Pool<L> {
         self.deal();
     }
 
-    /// A worker has started.
+    /// Records that a worker has started.
     pub fn hear_ready(&mut self, worker: u32) {
         self.workers.iter_mut().filter(|it| it.number == worker).for_each(|worker| worker.is_ready = true);
         self.deal();
     }
 
-    /// A worker has sent the number of a task, a new line, and a report.
+    /// Handles a worker's message: a task id, a newline and a report.
     pub fn hear(&mut self, posted: &str) {
         let read = posted.split_once('\n').and_then(|(number, report)| Some((number.parse().ok()?, report)));
         let Some((number, report)) = read else { return self.fail() };
-        // Reports that were on their way when a task was cancelled or done are of no use.
+        // Ignore reports that were in flight when their task was cancelled or finished.
         let Some(worker) = self.workers.iter_mut().find(|worker| worker.task == Some(number)) else { return };
         let Some(task) = self.tasks.iter_mut().find(|task| task.number == number) else { return };
         match Report::from_text(report) {
@@ -174,21 +174,21 @@ impl<L: Line> Pool<L> {
         }
     }
 
-    /// Ends all workers and all errands. No worker is started until the pool has rested.
+    /// Terminates all workers and fails all batches. No worker is spawned again until [`Pool::release_idle`] is called.
     pub fn fail(&mut self) {
         self.workers.clear();
         self.tasks.clear();
         self.has_failed = true;
     }
 
-    /// Ends the workers that have no task, since WebAssembly gives back no memory in any other way. A worker that still
-    /// fetches the program is left alone. After a failure, workers are tried again.
+    /// Terminates idle workers, which is the only way to free WebAssembly memory. Workers that are still loading are
+    /// kept. Also clears a failure, so that workers are tried again.
     pub fn rest(&mut self) {
         self.workers.retain(|worker| worker.task.is_some() || !worker.is_ready);
         self.has_failed = false;
     }
 
-    /// Gives tasks that wait to workers that are free, and starts workers for the others.
+    /// Assigns queued tasks to free workers, and spawns workers for the rest.
     fn deal(&mut self) {
         let is_going = |task: &&Entry| !task.is_stopped && matches!(task.state, State::Sent | State::Underway(_));
         let room = (self.size as usize).saturating_sub(self.tasks.iter().filter(is_going).count());

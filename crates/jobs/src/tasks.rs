@@ -1,4 +1,6 @@
-//! The model's jobs as tasks: a search, some of Raft's thousand runs, a scheme of rebalancing.
+//! Task types for the model's jobs: a counterexample search, a range of Raft's thousand runs, and a rebalancing scheme.
+//!
+//! The thousand runs are split by seed and rebalancing by scheme. A search is never split.
 
 use std::fmt::Debug;
 use std::ops::Range;
@@ -21,15 +23,16 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Kind, Task};
 
-/// The most tasks that the thousand runs are cut into: a worker for fewer runs is not worth its start.
+/// The maximum number of tasks for the thousand runs. Smaller tasks would not repay a worker's start-up cost.
 const RAFT_TASKS_MAX: u32 = 40;
 
-/// A protocol whose runs workers can search.
+/// A protocol for which workers can run a counterexample search.
 pub trait Searched: Protocol<Replica: Debug> + Serialize + DeserializeOwned + 'static {
-    /// The type of its searches.
+    /// The type tag of its search tasks.
     const KIND: Kind;
 
-    /// What tries long stories. Only a protocol whose lab tries them has it, which keeps the worker small.
+    /// Returns the deep search over long schedules. Implemented only if the protocol's lab uses it, to keep the worker
+    /// small.
     fn long(_beat: Tick) -> Option<Long<Self>> {
         None
     }
@@ -54,14 +57,14 @@ impl Searched for SingleLeader {
 impl Searched for Raft {
     const KIND: Kind = Kind::RaftSearch;
 
-    // Inlined, so that the search is compiled where it is used: in the worker, for speed.
+    // Inlined, so that the search is compiled in the worker crate, which is optimised for speed.
     #[inline]
     fn long(beat: Tick) -> Option<Long<Raft>> {
         Some(Long::new(beat))
     }
 }
 
-/// A [`Question`]. A search is one task: which runs it leaves out depends on all that it has tried before.
+/// A serialisable [`SearchSpec`]. A search is a single task, because its pruning depends on all states visited so far.
 #[derive(Serialize, Deserialize)]
 pub struct SearchTask<P> {
     protocol: P,
@@ -92,7 +95,7 @@ impl<P: Searched> Task for SearchTask<P> {
     }
 }
 
-/// Some of Raft's thousand runs.
+/// A range of Raft's thousand runs.
 #[derive(Serialize, Deserialize)]
 pub struct RaftRuns {
     protocol: Raft,
@@ -101,8 +104,8 @@ pub struct RaftRuns {
 }
 
 impl RaftRuns {
-    /// All runs, for so many workers. Each worker has two tasks, so that a quick core can take one from a slow core.
-    /// Their results, one after the other, are the result of [`Trials`].
+    /// Splits all runs into two tasks per worker, so that a fast core can take work from a slow one. Their results,
+    /// concatenated, equal the result of [`Trials`].
     pub fn shared(protocol: Raft, setup: &Setup, n_workers: u32) -> Vec<RaftRuns> {
         let n = n_workers.saturating_mul(2).clamp(1, RAFT_TASKS_MAX);
         let seeds = (0..n).map(|nth| nth * N_RUNS / n..(nth + 1) * N_RUNS / n);
@@ -128,7 +131,7 @@ impl Task for rebalance::Setup {
     }
 }
 
-/// A plan, or why the scheme refuses it, which is a result as well.
+/// A rebalancing job, or the error with which the scheme rejects it, which is also a valid result.
 struct Planning(Result<Plan, Fault>);
 
 impl Job for Planning {

@@ -1,8 +1,8 @@
-//! Draws the pictures that other sites show beside a link: `previews --styles DIR --pages DIR --out DIR`.
+//! Renders the Open Graph preview images: `previews --styles DIR --pages DIR --out DIR`.
 //!
-//! The prerenderer writes what stands on each: a text file a page, with its title, its description and the lab's class
-//! a line each, and from the fourth line on the lab's picture, if there is one. Here it becomes a PNG of the same name.
-//! The same files give the same bytes on every machine: fonts come along and nothing is taken from the system.
+//! The prerenderer writes one text file per page, with the title, description and CSS classes on one line each,
+//! followed by the lab's SVG if there is one. Each becomes a PNG of the same name. The output is reproducible on any
+//! machine, because the fonts are bundled and nothing comes from the system.
 
 mod og_image;
 mod styles;
@@ -25,14 +25,14 @@ fn main() -> std::process::ExitCode {
     }
 }
 
-/// Draws all and tells how many there are.
+/// Renders all images and returns their number.
 fn run(arguments: &[String]) -> Result<usize, String> {
     let folder = |name: &str| -> Result<PathBuf, String> {
         let at = arguments.iter().position(|argument| argument == name).ok_or(format!("{name} is missing"))?;
         arguments.get(at + 1).map(PathBuf::from).ok_or(format!("{name} needs a folder"))
     };
     let (styles, pages, out) = (folder("--styles")?, folder("--pages")?, folder("--out")?);
-    // The look of every page first, so that a lab's own wins where both say something.
+    // The global style sheet goes first, so that a lab's own rules override it.
     let mut paths = listed(&styles, "css")?;
     paths.sort_by_key(|path| (path.file_name() != Some("app.css".as_ref()), path.clone()));
     paths.extend(listed(&styles.join("labs"), "css")?);
@@ -50,7 +50,7 @@ fn run(arguments: &[String]) -> Result<usize, String> {
     Ok(paths.len())
 }
 
-/// The files of a folder with an ending, by name.
+/// Lists a folder's files with an extension, sorted by name.
 fn listed(folder: &Path, ending: &str) -> Result<Vec<PathBuf>, String> {
     let entries = fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
     let paths = entries.map(|entry| entry.map(|entry| entry.path())).collect::<Result<Vec<_>, _>>();
@@ -64,7 +64,7 @@ fn read(path: &Path) -> Result<String, String> {
     fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))
 }
 
-/// Reads what the prerenderer wrote.
+/// Parses a file written by the prerenderer.
 fn page(text: &str) -> Option<Page<'_>> {
     let mut parts = text.splitn(4, '\n');
     let (title, description, class) = (parts.next()?, parts.next()?, parts.next()?);

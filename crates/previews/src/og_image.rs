@@ -1,29 +1,29 @@
-//! The sheet: 1200 × 630 pixels, the size that messengers, forums and wikis show.
+//! Lays out and rasterises an Open Graph image of 1200 × 630 pixels, the size that messengers, forums and wikis
+//! display.
 //!
-//! The page's name and its question, and the picture of a lab on a card, if the page has one: beside the text, or below
-//! it where the picture gets larger there. Where a line ends is found by measuring the words in the font that they are
-//! drawn in.
+//! It shows the page's title and description and, if the page has a lab, its SVG on a card. The card goes beside or
+//! below the text, whichever makes the SVG larger. Lines are wrapped by measuring the text in its actual font.
 
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{self, Options, Tree, fontdb::Database};
 
 use crate::styles::{Styles, TEXT_FONT, escaped};
 
-/// The size of a sheet in pixels.
+/// The image size in pixels.
 pub const SIZE: (u32, u32) = (1_200, 630);
-/// From the edge to what stands on the sheet.
+/// The outer margin in pixels.
 const MARGIN: f32 = 64.0;
-/// The layouts, of which a picture takes the one in which it is larger.
+/// The candidate layouts: card beside the text, and card below it.
 const LAYOUTS: [Layout; 2] = [
     Layout { text: [MARGIN, 188.0, 400.0], title_px: 46.0, body_px: 24.0, card: [500.0, 56.0, 644.0, 518.0] },
     Layout { text: [MARGIN, 158.0, 1_072.0], title_px: 46.0, body_px: 24.0, card: [56.0, 242.0, 1_088.0, 338.0] },
 ];
-/// The layout of a page without a picture.
+/// The layout for a page without a lab.
 const PLAIN: Layout = Layout { text: [MARGIN, 224.0, 800.0], title_px: 72.0, body_px: 36.0, card: [0.0; 4] };
-/// From the card's edge to the picture.
+/// The card's padding in pixels.
 const PADDING: f32 = 22.0;
 
-/// Where everything stands, in pixels.
+/// The positions and font sizes of a layout, in pixels.
 struct Layout {
     /// The left edge, the title's first baseline and the width.
     text: [f32; 3],
@@ -34,52 +34,52 @@ struct Layout {
 }
 
 impl Layout {
-    /// How much larger than itself a picture of this width and height is drawn.
+    /// Returns the scale at which an SVG of this size fits the card.
     fn scale(&self, [width, height]: [f32; 2]) -> f32 {
         ((self.card[2] - 2.0 * PADDING) / width).min((self.card[3] - 2.0 * PADDING) / height)
     }
 
-    /// The layout in which a picture is largest.
+    /// Returns the layout in which an SVG of this size is largest.
     fn of(size: [f32; 2]) -> &'static Layout {
         let [beside, below] = &LAYOUTS;
         if below.scale(size) > beside.scale(size) { below } else { beside }
     }
 }
 
-/// What a sheet shows.
+/// The content of a preview image.
 #[derive(Debug, PartialEq)]
 pub struct Page<'a> {
     pub title: &'a str,
     pub description: &'a str,
-    /// The class that the picture's styles name, and the picture as SVG; none for a page without a lab.
+    /// The lab's CSS classes and SVG. `None` for a page without a lab.
     pub picture: Option<(&'a str, &'a str)>,
 }
 
-/// Draws sheets.
+/// Renders preview images.
 pub struct Painter<'a> {
     styles: Styles<'a>,
     options: Options<'a>,
 }
 
 impl<'a> Painter<'a> {
-    /// One for the colours and the pictures of these style sheets.
+    /// Creates a painter that takes its colours and SVG styles from these style sheets.
     pub fn new(sheets: &'a [String]) -> Painter<'a> {
         let mut fonts = Database::new();
         for font in [notosans::REGULAR_TTF, notosans::BOLD_TTF, dejavu::sans_mono::regular(), dejavu::sans_mono::bold()]
         {
             fonts.load_font_data(font.to_vec());
         }
-        // Last, for the signs that Noto Sans lacks.
+        // Loaded last, as a fallback for glyphs that Noto Sans lacks.
         fonts.load_font_data(dejavu::sans::regular().to_vec());
         fonts.load_font_data(dejavu::sans::bold().to_vec());
         let options = Options { font_family: TEXT_FONT.to_owned(), fontdb: fonts.into(), ..Options::default() };
         Painter { styles: Styles::parse(sheets), options }
     }
 
-    /// A sheet as a PNG.
+    /// Renders a page's image as a PNG.
     ///
     /// # Errors
-    /// The picture is no SVG.
+    /// Fails if the lab's SVG is invalid.
     pub fn png(&self, page: &Page) -> Result<Vec<u8>, String> {
         let tree = Tree::from_str(&self.svg(page)?, &self.options).map_err(|error| error.to_string())?;
         let mut pixels = Pixmap::new(SIZE.0, SIZE.1).ok_or("a sheet has a size")?;
@@ -102,7 +102,7 @@ impl<'a> Painter<'a> {
         ))
     }
 
-    /// The site's sign: layers of rock, and the fault between them.
+    /// Draws the logo: rock strata with a fault line.
     fn mark(&self, x: f32, y: f32, scale: f32, opacity: f32) -> String {
         let (layers, fault) = (self.styles.root("--ink"), self.styles.root("--bad"));
         format!(
@@ -112,7 +112,7 @@ impl<'a> Painter<'a> {
         )
     }
 
-    /// The site's name, the page's, and the sentence about it.
+    /// Draws the site name, the page title and the description.
     fn text(&self, page: &Page, layout: &Layout) -> String {
         let (ink, soft) = (self.styles.root("--ink"), self.styles.root("--soft"));
         let [x, mut y, width] = layout.text;
@@ -137,7 +137,7 @@ impl<'a> Painter<'a> {
         )
     }
 
-    /// A text in lines of at most a width; a word that is longer has a line of its own.
+    /// Wraps text to a maximum width. A longer word gets a line of its own.
     fn lines(&self, text: &str, width: f32, px: f32, weight: &str) -> Vec<String> {
         let mut lines: Vec<String> = Vec::new();
         for word in text.split_whitespace() {
@@ -150,14 +150,14 @@ impl<'a> Painter<'a> {
         lines
     }
 
-    /// How wide a text is drawn.
+    /// Measures the rendered width of a text.
     fn width(&self, text: &str, px: f32, weight: &str) -> f32 {
         let line = self.line(text, 0.0, 0.0, px, weight, "black");
         let svg = format!("<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"9\" height=\"9\">{line}</svg>");
         Tree::from_str(&svg, &self.options).map_or(0.0, |tree| tree.root().abs_bounding_box().width())
     }
 
-    /// A picture on its card, as large as it gets, and the layout in which it is.
+    /// Draws a lab's SVG on its card, as large as possible, and returns it with the chosen layout.
     fn card(&self, (class, svg): (&str, &str)) -> Result<(&'static Layout, String), String> {
         let picture = self.styles.resolve(&format!("<svg class=\"{class}\">{svg}</svg>"))?;
         let inner = inner(&picture).ok_or("the picture is empty")?;
@@ -178,13 +178,13 @@ impl<'a> Painter<'a> {
     }
 }
 
-/// What a document's root holds: the picture in it, and in that, what it draws.
+/// Returns the markup inside a document's two outermost `<svg>` elements.
 fn inner(document: &str) -> Option<&str> {
     let picture = document.get(document.find('>')? + 1..document.rfind("</svg>")?)?;
     picture.get(picture.find('>')? + 1..picture.rfind("</svg>")?)
 }
 
-/// The viewBox of a document's root.
+/// Parses the root element's `viewBox`.
 fn view_box(svg: &str) -> Option<[f32; 4]> {
     let document = usvg::roxmltree::Document::parse(svg).ok()?;
     let view: Vec<f32> =

@@ -1,17 +1,17 @@
-//! Style sheets for a renderer that knows none of their newer parts: what a browser would compute becomes attributes.
+//! A minimal CSS cascade that inlines computed styles as SVG attributes, because resvg does not support modern CSS.
 //!
-//! The labs' pictures take their looks from `static/css/`: classes, custom properties that are inherited, colours for
-//! light and dark. Here every rule that matches an element is applied in the order of the cascade, `var()` is filled in
-//! from the element's own scope, and of `light-dark()` the light colour is taken. What comes out is plain SVG.
+//! The labs' SVGs are styled by `static/css/` with classes, inherited custom properties, and light and dark colours.
+//! This module applies each matching rule in cascade order, resolves `var()` in the element's scope, and takes the
+//! light colour of `light-dark()`. The result is plain SVG.
 //!
-//! Left out, because the pictures do without: nested rules, `!important`, `calc()`, `em`, rules for some media.
+//! Nested rules, `!important`, `calc()`, `em` and media queries are not supported, since the SVGs do not need them.
 
 use std::collections::BTreeMap;
 
 use resvg::usvg::roxmltree::{Document, Node};
 use simplecss::{AttributeOperator, Element, PseudoClass, Selector};
 
-/// What of an element's style a picture shows. Layout is in the picture's own attributes.
+/// The presentation properties that are inlined. Geometry is already in the SVG's own attributes.
 const PROPERTIES: [&str; 24] = [
     "display",
     "dominant-baseline",
@@ -38,25 +38,25 @@ const PROPERTIES: [&str; 24] = [
     "vector-effect",
     "visibility",
 ];
-/// How deep variables may name each other, before it is taken for a circle.
+/// The maximum depth of `var()` references. Anything deeper is treated as a cycle.
 const DEPTH_MAX: u8 = 16;
 
-/// The fonts that stand for the system's.
+/// The bundled fonts that replace the system fonts.
 pub const TEXT_FONT: &str = "Noto Sans";
 pub const MONO_FONT: &str = "DejaVu Sans Mono";
 
 type Declaration = (String, String);
 type Scope = BTreeMap<String, String>;
 
-/// Style sheets, in the order of the cascade.
+/// Parsed style sheets, with the rules in cascade order.
 pub struct Styles<'a> {
     rules: Vec<(Selector<'a>, Vec<Declaration>)>,
-    /// The custom properties of the root.
+    /// The custom properties of `:root`.
     root: Scope,
 }
 
 impl<'a> Styles<'a> {
-    /// Reads style sheets, of which later ones win. Rules with selectors that cannot match in a picture are left out.
+    /// Parses style sheets; later ones take precedence. Rules with unsupported selectors are skipped.
     pub fn parse(sheets: &'a [String]) -> Styles<'a> {
         let (mut rules, mut root) = (Vec::new(), Scope::new());
         for (selectors, body) in sheets.iter().flat_map(|sheet| blocks(sheet)) {
@@ -74,15 +74,15 @@ impl<'a> Styles<'a> {
         Styles { rules, root }
     }
 
-    /// A custom property of the root, such as a colour, filled in.
+    /// Returns the resolved value of a `:root` custom property, such as a colour.
     pub fn root(&self, name: &str) -> String {
         filled(&format!("var({name})"), &self.root, 0).unwrap_or_default()
     }
 
-    /// An SVG document with its styles as attributes, without names for screen readers and without what is hidden.
+    /// Inlines the styles of an SVG document, and removes accessibility markup and hidden elements.
     ///
     /// # Errors
-    /// The text is no XML.
+    /// Fails if the input is not valid XML.
     pub fn resolve(&self, svg: &str) -> Result<String, String> {
         let document = Document::parse(svg).map_err(|error| error.to_string())?;
         let mut resolved = String::with_capacity(2 * svg.len());
@@ -122,7 +122,7 @@ impl<'a> Styles<'a> {
         out.push_str(&format!("</{tag}>"));
     }
 
-    /// The custom properties and the style of an element.
+    /// Computes an element's custom properties and style.
     fn computed(&self, node: Node, outer: &Scope) -> (Scope, Scope) {
         let (mut scope, mut style) = (outer.clone(), Scope::new());
         let matching = self.rules.iter().filter(|(selector, _)| selector.matches(&Styled(node)));
@@ -142,7 +142,7 @@ impl<'a> Styles<'a> {
     }
 }
 
-/// The rules of a sheet, as selectors and body; those for some media only, and other rules with an `@`, are left out.
+/// Splits a style sheet into selectors and bodies, skipping at-rules such as `@media`.
 fn blocks(sheet: &str) -> Vec<(&str, &str)> {
     let mut blocks = Vec::new();
     let mut rest = sheet;
@@ -166,7 +166,7 @@ fn blocks(sheet: &str) -> Vec<(&str, &str)> {
     blocks
 }
 
-/// What follows the last comment: before a selector stands nothing else.
+/// Returns the text after the last comment. Only comments can precede a selector.
 fn without_comments(text: &str) -> &str {
     text.rsplit("*/").next().unwrap_or(text).trim()
 }
@@ -179,13 +179,13 @@ fn declarations(body: &str) -> Vec<Declaration> {
     body.split(';').filter_map(pair).collect()
 }
 
-/// A selector, if all of it was understood.
+/// Parses a selector, or returns `None` if any part of it is unsupported.
 fn parse_selector(text: &str) -> Option<Selector<'_>> {
     let is_known = !text.contains("::") && !text.contains(":not(") && !text.contains(":is(");
     Selector::parse(text).filter(|_| is_known && !text.is_empty())
 }
 
-/// A value with its variables filled in and its light colours; none if a variable is nowhere set.
+/// Resolves `var()` and `light-dark()` in a value. Returns `None` if a variable is undefined.
 fn filled(value: &str, scope: &Scope, depth: u8) -> Option<String> {
     let Some((start, name)) = ["var(", "light-dark("].iter().filter_map(|name| Some((value.find(name)?, *name))).min()
     else {
@@ -207,7 +207,7 @@ fn filled(value: &str, scope: &Scope, depth: u8) -> Option<String> {
     filled(&format!("{}{new}{}", &value[..start], &value[end + 1..]), scope, depth)
 }
 
-/// Where the bracket closes that is open before a text.
+/// Finds the parenthesis that closes one opened just before `text`.
 fn closing(text: &str) -> Option<usize> {
     let mut depth = 1;
     text.char_indices().find_map(|(at, c)| {
@@ -220,7 +220,7 @@ fn closing(text: &str) -> Option<usize> {
     })
 }
 
-/// The first argument, and the others, of a function's.
+/// Splits a function's arguments into the first and the rest.
 fn parted(arguments: &str) -> (&str, Option<&str>) {
     let mut depth = 0;
     let comma = arguments.char_indices().find_map(|(at, c)| {
@@ -237,7 +237,7 @@ fn parted(arguments: &str) -> (&str, Option<&str>) {
     }
 }
 
-/// The parts of `font: 600 12px/1 Noto Sans`.
+/// Expands the `font` shorthand, such as `600 12px/1 Noto Sans`.
 fn font(value: &str) -> Vec<Declaration> {
     let mut parts = Vec::new();
     let mut words = value.split_whitespace();
@@ -254,12 +254,12 @@ fn font(value: &str) -> Vec<Declaration> {
     parts
 }
 
-/// A text for XML.
+/// Escapes text for XML.
 pub fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
 }
 
-/// An element, as selectors look at it.
+/// Adapts an XML node for selector matching.
 struct Styled<'a, 'input>(Node<'a, 'input>);
 
 impl Element for Styled<'_, '_> {

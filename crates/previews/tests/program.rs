@@ -1,4 +1,4 @@
-//! The program from its command line: a text file with what stands on a sheet becomes a picture of the same name.
+//! End-to-end test of the binary: a page's text file becomes a PNG of the same name.
 
 use std::process::Command;
 use std::{env, fs};

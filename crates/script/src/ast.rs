@@ -1,36 +1,36 @@
-//! A program as it is run: functions whose variables have places instead of names.
+//! The abstract syntax tree, with variables resolved to slot indices.
 
 use std::rc::Rc;
 
-/// A program that was read and has no fault that can be seen without running it.
+/// A parsed script that has passed the static checks.
 #[derive(Debug, Default)]
 pub struct Program {
-    /// First those with a name, then those that stand inside others.
+    /// The named functions, followed by the closures.
     pub functions: Vec<Function>,
 }
 
 #[derive(Debug, Default)]
 pub struct Function {
-    /// Empty for one that stands inside another.
+    /// Empty for a closure.
     pub name: Rc<str>,
     pub line: u16,
-    /// Its parameters have the first places.
+    /// The parameters occupy the first slots.
     pub n_params: u16,
     pub n_places: u16,
-    /// What it remembers of the function around it: the place there, and its own.
+    /// The captured variables, as the slot in the enclosing function and the slot in this one.
     pub remembers: Vec<(u16, u16)>,
     pub body: Vec<Statement>,
 }
 
 #[derive(Debug)]
 pub enum Statement {
-    /// A new variable.
+    /// A variable declaration.
     Let(u16, Expression),
     Do(Expression),
     If(Expression, Vec<Statement>, Vec<Statement>),
-    /// For each thing in a list, or each name in a record.
+    /// A loop over a list's items or a record's keys.
     Each(u16, Expression, Vec<Statement>),
-    /// As long as it is so; the last part comes after each time.
+    /// A condition, a body, and an optional expression evaluated after each iteration.
     While(Expression, Vec<Statement>, Option<Expression>),
     Return(Option<Expression>),
     Break,
@@ -54,38 +54,38 @@ pub enum Kind {
     Function(u16),
     List(Vec<Expression>),
     Record(Vec<Field>),
-    /// A part of a record or a list.
+    /// An index or member access.
     Part(Box<[Expression; 2]>),
     Not(Box<Expression>),
     Minus(Box<Expression>),
     Both(Operator, Box<[Expression; 2]>),
-    /// The second if the first holds, otherwise the third.
+    /// The ternary operator: condition, then, else.
     Choice(Box<[Expression; 3]>),
     Call(Called, Vec<Expression>),
-    /// A method, and what it belongs to.
+    /// A method call: method, receiver and arguments.
     Method(Method, Box<Expression>, Vec<Expression>),
-    /// Puts a value into a place; with an operator, what is there counts, too.
+    /// An assignment. With an operator it is a compound assignment, such as `+=`.
     Put(Box<Place>, Option<Operator>, Box<Expression>),
 }
 
 #[derive(Debug)]
 pub enum Field {
     Named(Rc<str>, Expression),
-    /// All that another record has: `...copy`.
+    /// A spread: `...copy`.
     AllOf(Expression),
 }
 
-/// What is called.
+/// The target of a call.
 #[derive(Debug)]
 pub enum Called {
-    /// A function with a name.
+    /// A named function, by index.
     Known(u16),
     Verb(Verb),
-    /// A function that stands in a variable.
+    /// An expression that evaluates to a function.
     Value(Box<Expression>),
 }
 
-/// Where a value can be put.
+/// The left-hand side of an assignment: a root and a path of indices.
 #[derive(Debug)]
 pub struct Place {
     pub root: Root,
@@ -114,11 +114,11 @@ pub enum Operator {
     AtLeast,
     And,
     Or,
-    /// The first unless it is nothing, otherwise the second.
+    /// Nullish coalescing (`??`).
     Else,
 }
 
-/// What a program reads and never replaces.
+/// A built-in variable, which cannot be reassigned.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Word {
     Disk,
@@ -144,7 +144,7 @@ impl Word {
     ];
 }
 
-/// What a server can do.
+/// A built-in function.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Verb {
     Reply,
@@ -160,7 +160,7 @@ pub enum Verb {
 }
 
 impl Verb {
-    /// Each with how many things it takes, and an example.
+    /// All built-ins, each with its name, arity and usage message.
     pub const ALL: [(&str, Verb, usize, &str); 10] = [
         ("reply", Verb::Reply, 1, "reply takes one value: reply(\"saved\")."),
         ("send", Verb::Send, 2, "send takes whom and what: send(others, { key, value })."),

@@ -1,7 +1,9 @@
-//! Eight challenges, from "tell the others" to "vote only once".
+//! The eight protocol challenges, from "tell the others" to "vote only once", and how solutions are checked.
 //!
-//! Each begins with a program that works until something breaks, and has a promise that is broken then. Programs stand
-//! in `ladder/`. Ana, Ben and Cleo (`c0` to `c2`) ask the servers A, B and C (`r0` to `r2`).
+//! Each has a starter script that works until a fault occurs, and a guarantee that the fault then violates. The scripts
+//! are in `ladder/`. The clients Ana, Ben and Cleo (`c0` to `c2`) use the servers A, B and C (`r0` to `r2`).
+//!
+//! The same checker accepts any protocol written in Rust (see [`Checkable`] and `docs/challenges-in-rust.md`).
 
 use std::fmt::{self, Debug};
 
@@ -19,19 +21,19 @@ use crate::runtime::{Scripted, Writers};
 use crate::search::Chance::{self, *};
 use crate::search::{Find, Hunt, Hunted};
 
-/// How many servers run the program.
+/// The number of servers that run the script.
 pub const N_SERVERS: u8 = 3;
-/// How many people ask them.
+/// The number of clients.
 pub const N_PEOPLE: u8 = 3;
-/// How much may happen in a run. More is a storm of messages.
+/// The maximum number of events in a run. More counts as a message storm.
 const EVENTS_MAX: usize = 5_000;
-/// How long a person waits, and how long the servers may go on among themselves afterwards.
+/// The client timeout, and the time that the servers get to converge afterwards.
 const PATIENCE: Tick = Tick(50_000);
 const SETTLE: Tick = Tick(100_000);
-/// How many messages of a million get lost where luck has a say.
+/// The message loss rate in runs with a random network, in parts per million.
 const LOSS_PPM: u32 = 200_000;
 
-/// What can be promised, by its word in links, with what it means for people.
+/// The guarantees that can be checked, each with its URL name and a plain description.
 pub const PROMISES: [(&str, Property, &str); 5] = [
     ("converged", Property::Converged, "In the end, all servers hold the same value."),
     ("nothing-lost", Property::NoAckedWriteLost, "A value is not lost once its writer has heard \"saved\"."),
@@ -40,90 +42,94 @@ pub const PROMISES: [(&str, Property, &str); 5] = [
     ("one-leader", Property::OneLeader, "Two servers never take writes at the same time."),
 ];
 
-/// A program to be made better, and how it is judged.
+/// A starter script to fix, and the rules for checking it.
 #[derive(Clone, Copy)]
 pub struct Challenge {
-    /// In links and file names.
+    /// The id used in URLs and file names.
     pub name: &'static str,
     pub title: &'static str,
-    /// What happens, and the question that it raises.
+    /// The scenario and the question that it raises.
     pub question: &'static str,
-    /// What the program has to keep, in plain words.
+    /// The guarantee, in plain words.
     pub goal: &'static str,
-    /// Words of the language that its solution needs and its first program lacks, as the page lists them.
+    /// Language features that the solution needs and the starter lacks, as the page lists them.
     pub words: &'static [&'static str],
-    /// For whoever has seen it break.
+    /// A hint, shown once the student has seen a counterexample.
     pub hint: &'static str,
-    /// What whoever has solved it knows now.
+    /// The takeaway, shown once the challenge is solved.
     pub lesson: &'static str,
     pub starter: &'static str,
     pub solution: &'static str,
+    /// The guarantee that a solution must provide.
     pub promise: Property,
     pub writers: Writers,
-    /// A run in which nothing breaks, in the notation of steps.
+    /// A fault-free run, in step notation.
     opens: &'static str,
-    /// A run that breaks the starter, in the notation of steps.
+    /// A counterexample for the starter, in step notation.
     breaks: &'static str,
-    /// What may happen in a random run.
+    /// The actions from which random runs are drawn.
     pub(crate) chances: &'static [Chance],
-    /// What always happens at its end.
+    /// The actions appended to every random run.
     pub(crate) ends: &'static [Chance],
-    /// Whether messages get lost in runs that depend on luck.
+    /// Whether runs with a random network lose messages.
     pub(crate) has_losses: bool,
-    /// Whether each message arrives before the next thing happens.
+    /// Whether every message is delivered before the next action.
     pub(crate) is_on_time: bool,
-    /// How many steps and late messages the search for the shortest run tries; no steps if it does not know the moves.
+    /// The bounds of the exhaustive search, as steps and delayed messages. Zero steps if the search lacks the actions
+    /// that the challenge needs.
     pub(crate) scope: (u8, u8),
 }
 
-/// What is wrong with a run.
+/// The reason that a run failed.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Trouble {
-    /// A server has stopped.
+    /// A script error stopped a server.
     Program(Fault),
-    /// The servers talk without an end.
+    /// A message storm: the run exceeded the event limit.
     Storm,
-    /// The promise is broken, with the sentence that says how.
+    /// The guarantee is violated, as the sentence explains.
     Broken(String),
 }
 
-/// Servers that a challenge can judge: a program of the page, or a protocol in Rust, for which the methods that are
-/// here are enough.
+/// A cluster that a challenge can check: a script, or a Rust protocol, for which the default methods suffice.
 pub trait Judged: Cluster<Replica: Debug> + Clone {
-    /// Why a server has stopped, if it has.
+    /// Returns the script error that stopped a server, if any.
     fn fault(_: &Self::Replica) -> Option<&Fault> {
         None
     }
 
-    /// Whether writes go unanswered which the challenge does not want ([`Writers`]). If not, the search for the
-    /// shortest run, which lets anybody write anywhere, is left out where it matters.
+    /// Returns whether the cluster enforces the challenge's [`Writers`] by ignoring other writes. If not, challenges
+    /// that restrict writers skip the exhaustive search, which lets any client write to any server.
     fn keeps_writers(&self) -> bool {
         false
     }
 
-    /// Servers that are not like the others from the beginning, a bit each, for that search.
+    /// Returns a bit mask of the servers that are not interchangeable from the start, for the search's symmetry
+    /// reduction.
     fn special(&self) -> u32 {
         0
     }
 }
 
-/// A run and what became of the promise.
+/// A run and the result of checking it.
 pub struct Played<P: Judged = Scripted> {
     pub run: Run<P>,
+    /// The failure, if any.
     pub trouble: Option<Trouble>,
-    /// The requests that show it, each with when it could first be seen.
+    /// The violating operations, each with the time at which the violation became visible.
     pub wrong: Vec<(OpId, Tick)>,
 }
 
-/// A run that breaks what a protocol in Rust has to keep.
+/// The error of [`Challenge::check`]: a counterexample and its explanation.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Broken(String);
 
-/// A run that can be repeated.
+/// A reproducible run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scenario {
     pub steps: Vec<Step>,
-    /// The luck of messages between servers, which take 1 to 10 ms and may get lost; 0 if each takes exactly 1 ms.
+    /// The seed of the network between servers, where messages take 1 to 10 ms and may be lost. With 0, each takes
+    /// exactly 1 ms.
     pub seed: u64,
 }
 
@@ -140,27 +146,27 @@ impl fmt::Display for Trouble {
 }
 
 impl Challenge {
-    /// Servers that run a program under the rules of this challenge.
+    /// Compiles a script into a cluster with this challenge's rules.
     ///
     /// # Errors
-    /// Names what is wrong with the program.
+    /// Returns the first error in the script.
     pub fn servers(&self, source: &str) -> Result<Scripted, Fault> {
         let mut servers = Scripted::new(source, N_SERVERS)?;
         servers.writers = self.writers;
         Ok(servers)
     }
 
-    /// The run that a program begins with: nothing breaks in it.
+    /// Returns the fault-free run that is shown first.
     pub fn opens(&self) -> Scenario {
         Scenario { steps: parse_steps(self.opens).0, seed: 0 }
     }
 
-    /// The run that breaks the starter.
+    /// Returns the counterexample for the starter, in step notation.
     pub fn breaks(&self) -> &'static str {
         self.breaks
     }
 
-    /// Everything that a run depends on, besides its program.
+    /// Returns the simulator setup for a scenario.
     pub fn setup(&self, scenario: &Scenario) -> Setup {
         let mut setup = Setup {
             seed: scenario.seed,
@@ -179,8 +185,8 @@ impl Challenge {
         setup
     }
 
-    /// Whether its runs can show that this promise is broken: likes are judged by another one than values, and a leader
-    /// needs elections.
+    /// Returns whether this challenge's runs can test `guarantee`. Likes need a different guarantee from plain values,
+    /// and `OneLeader` needs elections.
     pub fn can_promise(&self, promise: Property) -> bool {
         match self.promise {
             Property::OneLeader => promise == Property::OneLeader,
@@ -189,7 +195,7 @@ impl Challenge {
         }
     }
 
-    /// The same challenge, judged by another promise.
+    /// Returns the same challenge with another guarantee.
     pub fn promising(self, promise: Property) -> Challenge {
         match PROMISES.iter().find(|(_, known, _)| *known == promise && promise != self.promise) {
             Some((.., goal)) => Challenge { promise, goal, ..self },
@@ -197,10 +203,10 @@ impl Challenge {
         }
     }
 
-    /// Who was wronged in a run, and since when it can be seen: reads that got an old value, and writes that were
-    /// saved and are gone.
+    /// Returns the anomalies that clients saw (stale reads and lost acknowledged writes), each with the time at which
+    /// it became visible.
     pub fn wronged<P: Judged>(&self, servers: &P, played: &Played<P>) -> Vec<(OpId, Tick)> {
-        // A server that has stopped answers nobody; what is left then is judged by nothing.
+        // A stopped server answers no one, so the rest of the run says nothing about the protocol.
         if matches!(played.trouble, Some(Trouble::Program(_) | Trouble::Storm)) {
             return Vec::new();
         }
@@ -221,21 +227,21 @@ impl Challenge {
         all
     }
 
-    /// Whether people press Like, instead of writing values.
+    /// Returns whether clients increment a counter of likes instead of writing values.
     pub fn has_likes(&self) -> bool {
         self.chances.contains(&Like)
     }
 
-    /// Plays steps in their notation.
+    /// Runs and checks steps given in step notation.
     ///
     /// # Errors
-    /// Names the first line that is no step for these servers.
+    /// Returns the first line that is not a valid step for this cluster.
     pub fn play<P: Judged>(&self, servers: &P, steps: &str) -> Result<Played<P>, SetupError> {
         let steps = Setup::of(servers, steps)?.steps;
         Ok(self.try_out(servers, &Scenario { steps, seed: 0 }))
     }
 
-    /// Plays a scenario, and judges it.
+    /// Runs and checks a scenario.
     pub fn try_out<P: Judged>(&self, servers: &P, scenario: &Scenario) -> Played<P> {
         let run = run(servers, &self.setup(scenario));
         let fault = run.replicas.iter().find_map(|(server, _)| P::fault(server));
@@ -254,7 +260,7 @@ impl Challenge {
         Played { run, trouble, wrong }
     }
 
-    /// The verdict, if the promise is broken.
+    /// Returns the verdict if the guarantee is violated.
     fn broken<P: Judged>(&self, servers: &P, run: &Run<P>) -> Option<Verdict> {
         let verdict: Option<Verdict> = match self.promise {
             Property::OneLeader => Some(one_leader::judge(&run.trace)),
@@ -263,10 +269,10 @@ impl Challenge {
         verdict.filter(Verdict::is_violated)
     }
 
-    /// Whether everybody gets an answer when nothing breaks: the first thing that a program has to do.
+    /// Checks that every client gets a response in the fault-free run, which is a script's first requirement.
     ///
     /// # Errors
-    /// Says who got none, or what else is wrong.
+    /// Names the unanswered request, or any other failure.
     pub fn answers<P: Judged>(&self, servers: &P) -> Result<(), Trouble> {
         let played = self.try_out(servers, &self.opens());
         if let Some(trouble) = played.trouble {
@@ -280,11 +286,11 @@ impl Challenge {
 }
 
 impl Challenge {
-    /// Judges servers as the page does: everybody gets an answer when nothing breaks, and no run is found that breaks
-    /// the promise. Says how many were tried.
+    /// Checks a cluster as the web page does: the fault-free run must succeed, and the search must find no
+    /// counterexample. Returns the number of runs tried.
     ///
     /// # Errors
-    /// The run that breaks it, which [`Challenge::play`] plays again.
+    /// Returns the counterexample, which [`Challenge::play`] can replay.
     pub fn judge<P: Judged>(&self, servers: &P) -> Result<u32, Broken> {
         self.answers(servers).map_err(|trouble| Broken(format!("{}\n{trouble}", self.opens)))?;
         let Hunted { found, n_runs, .. } = job::run(Hunt::new(self, servers.clone()));
@@ -294,7 +300,7 @@ impl Challenge {
     }
 }
 
-/// A test that fails shows it as it is.
+/// Prints the counterexample unescaped, for failing tests.
 impl Debug for Broken {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "this run breaks it:\n{}", self.0)
@@ -313,14 +319,14 @@ impl fmt::Debug for Challenge {
     }
 }
 
-/// The programs of a challenge.
+/// Includes a challenge's starter or solution script.
 macro_rules! program {
     ($number:literal, $kind:literal) => {
         include_str!(concat!("../ladder/", $number, "-", $kind, ".js"))
     };
 }
 
-/// All challenges, in the order in which they build on each other.
+/// All challenges, in teaching order.
 pub static LADDER: [Challenge; 8] = [
     Challenge {
         name: "tell-the-others",
@@ -486,7 +492,7 @@ pub static LADDER: [Challenge; 8] = [
     },
 ];
 
-/// A challenge by its name in links.
+/// Looks up a challenge by its id.
 pub fn named(name: &str) -> Option<&'static Challenge> {
     LADDER.iter().find(|challenge| challenge.name == name)
 }

@@ -1,16 +1,16 @@
-//! What is wrong with a program: the line, the cause and the cure, in a sentence or two.
+//! Script errors (line, cause and fix), and "did you mean" suggestions.
 
 use std::fmt;
 
-/// Something that is wrong.
+/// A syntax or runtime error in a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fault {
-    /// Counted from 1; 0 where it is about the whole program.
+    /// The one-based line, or 0 for the whole script.
     pub line: u16,
     pub text: String,
 }
 
-/// A fault is rare, so what may have one carries a pointer.
+/// A result with a script error. The error is boxed because it is rare, which keeps the result small.
 pub type Sound<T> = Result<T, Box<Fault>>;
 
 impl Fault {
@@ -19,7 +19,7 @@ impl Fault {
     }
 }
 
-/// Ends what is done here with a fault.
+/// Returns an `Err` with a [`ScriptError`].
 pub fn fault<T>(line: u16, text: impl Into<String>) -> Sound<T> {
     Err(Box::new(Fault::new(line, text)))
 }
@@ -35,7 +35,7 @@ impl fmt::Display for Fault {
 
 impl std::error::Error for Fault {}
 
-/// The known name that is spelt almost like this one: one letter may differ, or two in a long name.
+/// Returns the closest known name within an edit distance of 1, or 2 for a long name.
 pub fn nearest<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     let letters: Vec<char> = name.chars().collect();
     let near = known.map(|word| (distance(&letters, word), word)).min()?;
@@ -43,7 +43,7 @@ pub fn nearest<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> Option<&
     Some(near).filter(|(far, word)| *far <= allowed && *far < word.len()).map(|(_, word)| word)
 }
 
-/// How many letters have to be changed, added or left out; two that have changed places count once (Damerau 1964).
+/// Returns the edit distance, counting a transposition of adjacent characters as one edit (Damerau 1964).
 fn distance(from: &[char], to: &str) -> usize {
     let to: Vec<char> = to.chars().collect();
     let mut rows: [Vec<usize>; 3] = [Vec::new(), Vec::new(), (0..=to.len()).collect()];

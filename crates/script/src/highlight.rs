@@ -1,18 +1,18 @@
-//! The parts of a line by what they are, for pages that show a program in colours.
+//! Syntax highlighting for scripts.
 //!
-//! A text and a comment end with their line, so a line needs no other one. Whatever is typed has parts: a program that
-//! is half written has colours, too.
+//! Strings and comments end at the end of a line, so each line is highlighted on its own. Any input is accepted,
+//! including incomplete code.
 
 use crate::ast::{Verb, Word};
 
-/// What a part of a line is.
+/// The highlighting class of a span.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// A name that the program gives, signs, and blanks.
+    /// User-defined names, punctuation and whitespace.
     Plain,
-    /// A word of JavaScript, such as `function`.
+    /// A keyword, such as `function`.
     Keyword,
-    /// A word of the servers, such as `disk` or `reply`.
+    /// A built-in, such as `disk` or `reply`.
     Server,
     Text,
     Number,
@@ -50,7 +50,7 @@ const KEYWORDS: [&str; 28] = [
     "not",
 ];
 
-/// The parts of a line. Together they are the line.
+/// Splits a line into spans, which concatenate to the line.
 pub fn parts(line: &str) -> Vec<(Kind, &str)> {
     let mut parts: Vec<(Kind, &str)> = Vec::new();
     let (mut rest, mut plain) = (line, 0);
@@ -72,7 +72,7 @@ pub fn parts(line: &str) -> Vec<(Kind, &str)> {
     parts
 }
 
-/// What stands first here, and how long it is.
+/// Returns the kind and byte length of the span at the start of `rest`.
 fn part(first: char, rest: &str) -> (Kind, usize) {
     let until = |is_end: &dyn Fn(char) -> bool| rest.find(is_end).unwrap_or(rest.len());
     let is_letter = |c: char| c.is_alphanumeric() || c == '_' || c == '$';
@@ -96,7 +96,7 @@ fn part(first: char, rest: &str) -> (Kind, usize) {
     }
 }
 
-/// How long a text is, with both its quotes; without an end it goes on to the end of the line.
+/// Returns the byte length of a string literal with its quotes. An unterminated one runs to the end of the line.
 fn text(quote: char, rest: &str) -> usize {
     let mut is_escaped = false;
     for (at, letter) in rest.char_indices().skip(1) {

@@ -1,7 +1,7 @@
-//! What a server does when one of its functions is called: it ends with effects, or with a fault.
+//! The tree-walking interpreter. It runs one handler call, which ends with a list of effects or an error.
 //!
-//! A program reaches nothing but its server's disk and memory. Everything that it does is counted, so that a link can
-//! carry a stranger's program: a loop without an end, a growing text and a storm of messages are faults.
+//! A script can access only its server's disk and memory. All its work is metered, because a URL can carry an untrusted
+//! script: an infinite loop, an ever-growing string and a message storm are all errors.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -10,16 +10,16 @@ use crate::ast::{Called, Expression, Field, Kind, Method, Operator, Place, Progr
 use crate::error::{Fault, Sound, fault};
 use crate::value::{Refusal, SIZE_MAX, TEXT_MAX, Then, Value, Whole};
 
-/// How many steps a program may take in one call.
+/// The maximum number of steps in one handler call.
 const STEPS_MAX: u32 = 20_000;
-/// How deep calls and brackets may lie in each other while a program runs.
+/// The maximum nesting depth of calls and expressions at run time.
 const DEPTH_MAX: u16 = 150;
-/// How many messages, timers and replies one call may bring about.
+/// The maximum number of messages, timers and replies from one handler call.
 pub const EFFECTS_MAX: usize = 100;
 
-/// What a program wants to happen.
+/// A side effect that a script requests.
 pub enum Effect {
-    /// With the line, since a person may not be able to read it.
+    /// A reply with its source line, for the error if a client cannot accept the value.
     Reply(Value, u16),
     Send(Vec<u8>, Value),
     Ask {
@@ -28,25 +28,25 @@ pub enum Effect {
         n_needed: usize,
         then: Rc<Whole<Then>>,
     },
-    /// After so many milliseconds.
+    /// A timer, with its delay in milliseconds.
     After(u64, Rc<Whole<Then>>),
     Lead(u16),
     Follow,
     Say(String),
 }
 
-/// What the words of the lab mean during a call.
+/// The values of the built-in variables during a call.
 #[derive(Clone, Debug, Default)]
 pub struct Scene {
     pub me: u8,
     pub n_servers: u8,
-    /// What the server's clock shows, in milliseconds.
+    /// The server's clock, in milliseconds.
     pub now: i64,
-    /// The name of the request that this is about.
+    /// The id of the client request being handled.
     pub request: Value,
 }
 
-/// A call, from its beginning to its end.
+/// The interpreter's state during one handler call.
 pub struct Turn<'a> {
     pub program: &'a Program,
     pub scene: &'a Scene,
@@ -57,7 +57,7 @@ pub struct Turn<'a> {
     pub depth: u16,
 }
 
-/// How a statement ended.
+/// The control flow after a statement.
 enum Flow {
     Next,
     Break,
@@ -86,18 +86,18 @@ impl Refusal {
     }
 }
 
-/// Says on which line a value cannot be.
+/// Attaches a line number to a value error.
 fn at<T>(line: u16, made: Result<T, Refusal>) -> Sound<T> {
     made.map_err(|refusal| Box::new(Fault::new(line, refusal.text())))
 }
 
-/// Servers are A, B, C …, as in the picture.
+/// Returns a server's name: A, B, C and so on, as in the visualisation.
 pub fn letter(server: u8) -> Value {
     Value::text(char::from(b'A' + server).to_string())
 }
 
 impl Turn<'_> {
-    /// Calls a function. It may take fewer values than it is given, and those that are missing are nothing.
+    /// Calls a function. Extra arguments are dropped, and missing ones are `nothing`.
     pub fn call(&mut self, function: u16, given: Vec<Value>, remembers: &[Value]) -> Sound<Value> {
         let program = self.program;
         let Some(function) = program.functions.get(usize::from(function)) else { return Ok(Value::Nothing) };
@@ -128,7 +128,7 @@ impl Turn<'_> {
         }
     }
 
-    /// Counts what is done. Large values take longer.
+    /// Charges steps against the call's budget. Operations on large values cost more.
     fn spend(&mut self, n_steps: u32, line: u16) -> Sound<()> {
         self.n_steps += n_steps;
         match self.n_steps > STEPS_MAX {
@@ -223,7 +223,7 @@ impl Turn<'_> {
         }
     }
 
-    /// A value that takes others to make.
+    /// Evaluates an expression that has sub-expressions.
     fn made(&mut self, expression: &Expression, variables: Variables) -> Sound<Value> {
         let line = expression.line;
         match &expression.kind {
@@ -281,7 +281,7 @@ impl Turn<'_> {
         })
     }
 
-    /// A part, without a copy of the whole.
+    /// Evaluates an index access without cloning the container.
     fn part(&mut self, of: &Expression, part: &Value, variables: Variables) -> Sound<Value> {
         match &of.kind {
             Kind::Word(Word::Disk) => Ok(self.disk.part(part)),
@@ -371,7 +371,7 @@ impl Turn<'_> {
         let whole = self.root(root, variables);
         let size = if path.is_empty() { 0 } else { whole.size() };
         at(line, whole.put(path, value, matches!(root, Root::Variable(_))))?;
-        // What was sent a moment ago is copied first.
+        // Copy-on-write: a value that was just sent is cloned first, so charge for its size.
         self.spend(size / 8, line)
     }
 
@@ -389,7 +389,7 @@ impl Turn<'_> {
         }
     }
 
-    /// Does what only servers can do.
+    /// Calls a built-in function.
     fn act(&mut self, verb: Verb, given: Vec<Value>, line: u16) -> Sound<Value> {
         let mut given = given.into_iter();
         let mut next = || given.next().unwrap_or_default();
@@ -431,7 +431,7 @@ impl Turn<'_> {
         Ok(Value::Nothing)
     }
 
-    /// The servers that are meant: one, or a list.
+    /// Resolves a server name, or a list of names, to server ids.
     fn servers(&self, whom: &Value, line: u16) -> Sound<Vec<u8>> {
         let n = self.scene.n_servers;
         let find = |whom: &Value| match (0..n).find(|server| letter(*server) == *whom) {
@@ -498,8 +498,7 @@ impl Turn<'_> {
         }
     }
 
-    /// Puts something at the end of a list that stands in a variable, on the disk or in memory. A list appears with the
-    /// first thing that is put into it.
+    /// Appends to a list in a variable, on disk or in memory. The list is created if it does not exist.
     fn push(&mut self, of: &Expression, value: Value, variables: Variables, line: u16) -> Sound<Value> {
         let length = match self.value(of, variables)? {
             Value::Nothing => None,
@@ -552,7 +551,7 @@ fn number(value: &Value, purpose: &str, line: u16) -> Sound<i64> {
     }
 }
 
-/// Numbers that grow beyond all limits stay there.
+/// Applies an arithmetic or comparison operator. Overflow saturates.
 fn calculate(operator: Operator, left: &Value, right: &Value, line: u16) -> Sound<Value> {
     let compared = |is_so: fn(std::cmp::Ordering) -> bool| match left.order(right) {
         Some(order) => Ok(Value::Truth(is_so(order))),
@@ -565,7 +564,7 @@ fn calculate(operator: Operator, left: &Value, right: &Value, line: u16) -> Soun
         Operator::AtLeast => return compared(|order| order.is_ge()),
         _ => {}
     }
-    // Nothing counts as 0.
+    // `nothing` counts as 0.
     let (one, two) = match (left, right) {
         (Value::Text(..), _) | (_, Value::Text(..)) if operator == Operator::Add => return joined(left, right, line),
         (Value::Number(one, _), Value::Number(two, _)) => (*one, *two),

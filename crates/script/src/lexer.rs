@@ -1,4 +1,4 @@
-//! The words and signs of a program, each with its line.
+//! The lexer: splits a script into tokens, each with its line.
 
 use crate::error::{Sound, fault};
 
@@ -11,22 +11,22 @@ pub enum Token<'a> {
     End,
 }
 
-/// A token and where it stands.
+/// A token with its position.
 #[derive(Clone, Debug)]
 pub struct Found<'a> {
     pub token: Token<'a>,
     pub line: u16,
-    /// Whether it is the first of its line: a statement may end before it.
+    /// Whether the token starts its line, in which case a statement may end before it.
     pub is_first: bool,
 }
 
-/// Longer ones come first.
+/// Punctuation tokens, longest first.
 const SIGNS: [&str; 39] = [
     "...", "===", "!==", "=>", "==", "!=", "<=", ">=", "&&", "||", "??", "?.", "+=", "-=", "*=", "++", "--", "+", "-",
     "*", "/", "%", "<", ">", "=", "!", "(", ")", "[", "]", "{", "}", ",", ";", ":", ".", "?", "|", "&",
 ];
 
-/// Reads a program. The last token is [`Token::End`].
+/// Tokenises a script. The last token is [`Token::End`].
 pub fn tokens(source: &str) -> Sound<Vec<Found<'_>>> {
     let mut found: Vec<Found> = Vec::new();
     let (mut rest, mut line) = (source, 1);
@@ -80,7 +80,7 @@ fn number(rest: &str, line: u16) -> Sound<(Token<'_>, usize)> {
     }
 }
 
-/// A text ends on its line.
+/// Lexes a string literal, which must end on its line.
 fn text(rest: &str, quote: char, line: u16) -> Sound<(Token<'static>, usize)> {
     let mut text = String::new();
     let mut letters = rest.char_indices().skip(1);

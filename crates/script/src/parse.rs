@@ -1,12 +1,13 @@
-//! From text to [`Program`]: the grammar, and every fault that shows without a run.
+//! A recursive-descent parser from source text to `Program`. It also resolves names, and reports every error that needs
+//! no run.
 //!
 //! ```text
 //! function read(key) { reply(disk[key]) }
 //! ```
 //!
-//! It is a small part of JavaScript. Semicolons may be left out, and so may the brackets around a condition. Whoever
-//! knows Python may write `def`, `None`, `True`, `and`, `or` and `not`. A function that stands inside another one
-//! remembers the values of that one's variables, and cannot change them: by the time that it is called, they are gone.
+//! The language is a small subset of JavaScript. Semicolons are optional, as are the parentheses around a condition.
+//! Python's `def`, `None`, `True`, `and`, `or` and `not` are accepted too. Closures capture variables by value and
+//! cannot assign to them, because the enclosing call has ended by the time they run.
 
 use std::rc::Rc;
 
@@ -16,18 +17,18 @@ use crate::ast::{
 use crate::error::{Sound, fault, nearest};
 use crate::lexer::{Found, Token, tokens};
 
-/// How many bytes a program may have: a link carries it, and may need three letters for each.
+/// The maximum script length in bytes. A URL must carry it, at up to three characters per byte.
 pub const LENGTH_MAX: usize = 5_000;
-/// How deep brackets may stand in each other.
+/// The maximum nesting depth.
 const DEPTH_MAX: u8 = 24;
-/// How many operators and parts may follow each other.
+/// The maximum length of a chain of operators or member accesses.
 const CHAIN_MAX: usize = 60;
 const VARIABLES_MAX: u16 = 100;
 
-/// Reads a program.
+/// Parses a script.
 ///
 /// # Errors
-/// Names the first fault, with its line.
+/// Returns the first error, with its line.
 pub fn parse(source: &str) -> Sound<Program> {
     if source.len() > LENGTH_MAX {
         return fault(0, format!("The program is too long. It may have {LENGTH_MAX} letters."));
@@ -51,24 +52,24 @@ fn is_function(word: &str) -> bool {
     ["function", "fn", "def", "func"].contains(&word)
 }
 
-/// The variables of a function that is being read.
+/// The scope of a function being parsed.
 #[derive(Default)]
 struct Frame<'a> {
-    /// Those that can be seen here, each with its place.
+    /// The visible variables, each with its slot.
     names: Vec<(&'a str, u16)>,
     n_places: u16,
-    /// What it takes from the function around it: the place there, and its own.
+    /// The captured variables, as the slot in the enclosing function and the slot in this one.
     remembers: Vec<(u16, u16)>,
 }
 
 struct Parser<'a> {
     tokens: Vec<Found<'a>>,
     at: usize,
-    /// The names of the functions, in order, and how many were read.
+    /// The names of all top-level functions in order, and the number parsed so far.
     heads: Vec<&'a str>,
     n_read: usize,
     functions: Vec<Function>,
-    /// The function that is read, and those around it.
+    /// The scopes of the current function and those that enclose it.
     frames: Vec<Frame<'a>>,
     depth: u8,
     n_loops: u8,
@@ -83,7 +84,7 @@ impl<'a> Parser<'a> {
         self.tokens[self.at].line
     }
 
-    /// Whether the next token stands on the same line as the one before it.
+    /// Returns whether the next token is on the same line as the previous one.
     fn is_joined(&self) -> bool {
         !self.tokens[self.at].is_first
     }
@@ -98,7 +99,7 @@ impl<'a> Parser<'a> {
         matches!(self.next(), Token::Sign(found) if *found == sign)
     }
 
-    /// Takes a sign if it is there.
+    /// Consumes a punctuation token if it is next.
     fn takes(&mut self, sign: &str) -> bool {
         let is_there = self.is_sign(sign);
         if is_there {
@@ -115,7 +116,7 @@ impl<'a> Parser<'a> {
         is_there
     }
 
-    /// Takes a sign that has to be there; `opened` is the line of what it closes.
+    /// Consumes a required closing bracket. `open_line` is the line of the opening one.
     fn close(&mut self, sign: &str, opened: u16) -> Sound<()> {
         if self.takes(sign) {
             return Ok(());
@@ -136,7 +137,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// The next token as the reader sees it.
+    /// Formats the next token for an error message.
     fn shown(&self) -> String {
         match self.next() {
             Token::Name(name) => (*name).into(),
@@ -195,13 +196,13 @@ impl<'a> Parser<'a> {
         Ok(())
     }
 
-    /// The function of the last frame.
+    /// Pops the innermost scope and builds its function.
     fn finished(&mut self, name: Rc<str>, line: u16, body: Vec<Statement>) -> Function {
         let Frame { n_places, remembers, names } = self.frames.pop().unwrap_or_default();
         Function { name, line, n_params: names.len() as u16, n_places, remembers, body }
     }
 
-    /// Names up to the closing bracket.
+    /// Parses parameter names up to the closing parenthesis.
     fn parameters(&mut self, opened: u16) -> Sound<()> {
         while !self.is_sign(")") && *self.next() != Token::End {
             let line = self.line();
@@ -214,7 +215,7 @@ impl<'a> Parser<'a> {
         self.close(")", opened)
     }
 
-    /// What stands after the parameters of a function inside another one.
+    /// Parses a closure's body, after its parameters.
     fn inner(&mut self, line: u16) -> Sound<Kind> {
         let n_loops = std::mem::take(&mut self.n_loops);
         let body = if self.is_sign("{") {
@@ -236,7 +237,7 @@ impl<'a> Parser<'a> {
         &mut self.frames[last]
     }
 
-    /// A new variable.
+    /// Declares a variable and returns its slot.
     fn declare(&mut self, name: &'a str, line: u16) -> Sound<u16> {
         check_free(name, line)?;
         let frame = self.frame();
@@ -248,7 +249,7 @@ impl<'a> Parser<'a> {
         Ok(frame.n_places - 1)
     }
 
-    /// The place of a variable. What belongs to a function around this one is remembered; `depth` counts those.
+    /// Resolves a variable to its slot in the scope at `depth`, capturing it from enclosing functions if necessary.
     fn variable(&mut self, name: &str, depth: usize) -> Option<u16> {
         let frame = self.frames.get(depth)?;
         if let Some((_, place)) = frame.names.iter().rev().find(|(known, _)| *known == name) {
@@ -267,7 +268,7 @@ impl<'a> Parser<'a> {
 
     // --- Statements
 
-    /// Statements between brackets; `owner` is what they belong to.
+    /// Parses a block in braces. `owner` names its construct in error messages.
     fn block(&mut self, owner: &str) -> Sound<Vec<Statement>> {
         let opened = self.line();
         if !self.takes("{") {
@@ -298,7 +299,7 @@ impl<'a> Parser<'a> {
         Ok(())
     }
 
-    /// A block, or a single statement.
+    /// Parses a block or a single statement.
     fn body(&mut self, owner: &str) -> Sound<Vec<Statement>> {
         if self.is_sign("{") { self.block(owner) } else { Ok(vec![self.statement()?]) }
     }
@@ -363,7 +364,7 @@ impl<'a> Parser<'a> {
         body
     }
 
-    /// `for (const copy of copies)`, or with a counter.
+    /// Parses `for (const copy of copies)` or a C-style `for` loop.
     fn repetition(&mut self) -> Sound<Statement> {
         let opened = self.line();
         self.take();
@@ -385,7 +386,7 @@ impl<'a> Parser<'a> {
         Ok(statement)
     }
 
-    /// `for (let i = 0; i < 3; i += 1)`
+    /// Parses the rest of `for (let i = 0; i < 3; i += 1)`.
     fn counted(&mut self, place: u16, line: u16, has_bracket: bool) -> Sound<Statement> {
         const HOW: &str = "A loop takes each thing in a list: for (const copy of copies) { … }.";
         if !has_bracket || !self.takes("=") {
@@ -396,7 +397,7 @@ impl<'a> Parser<'a> {
         let step = if self.takes(";") { self.expression()? } else { return fault(line, HOW) };
         self.close(")", line)?;
         let loops = Statement::While(test, self.repeated()?, Some(step));
-        // Both are one statement to what stands around them.
+        // Desugar to `if (true) { let …; while … }`, which is a single statement.
         let always = Expression { line, kind: Kind::Truth(true) };
         Ok(Statement::If(always, vec![Statement::Let(place, first), loops], Vec::new()))
     }
@@ -432,7 +433,7 @@ impl<'a> Parser<'a> {
         Ok(Expression { line, kind: Kind::Put(place.into(), operator, value.into()) })
     }
 
-    /// What an assignment changes.
+    /// Converts the left-hand side of an assignment to its target.
     fn place(&mut self, left: Expression) -> Sound<Place> {
         let line = left.line;
         let (mut path, mut at) = (Vec::new(), left);
@@ -478,7 +479,7 @@ impl<'a> Parser<'a> {
         Ok(Expression { line, kind: Kind::Choice([test, then, other].into()) })
     }
 
-    /// Operators that bind at least so strongly.
+    /// Parses binary operators of at least `min_precedence`, by precedence climbing.
     fn operation(&mut self, least: u8) -> Sound<Expression> {
         let mut left = self.single()?;
         for _ in 0..CHAIN_MAX {
@@ -511,7 +512,7 @@ impl<'a> Parser<'a> {
         self.parts(Expression { line, kind })
     }
 
-    /// What follows a value: parts of it, and calls.
+    /// Parses postfix operations: member accesses, indexing, calls, `++` and `--`.
     fn parts(&mut self, mut of: Expression) -> Sound<Expression> {
         for _ in 0..CHAIN_MAX {
             let line = self.line();
@@ -550,7 +551,7 @@ impl<'a> Parser<'a> {
         self.list(")", opened)
     }
 
-    /// Values up to the closing sign.
+    /// Parses comma-separated expressions up to the closing bracket.
     fn list(&mut self, end: &str, opened: u16) -> Sound<Vec<Expression>> {
         let mut values = Vec::new();
         while !self.is_sign(end) {
@@ -587,7 +588,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// Whether `copy => …` or `(a, b) => …` stands here.
+    /// Returns whether an arrow function starts here: `copy => …` or `(a, b) => …`.
     fn begins_function(&self) -> bool {
         let is_arrow = |at: usize| matches!(self.tokens.get(at).map(|it| &it.token), Some(Token::Sign("=>")));
         match self.next() {
@@ -647,7 +648,7 @@ impl<'a> Parser<'a> {
         Ok(Kind::Record(fields))
     }
 
-    /// `{ key }` is short for `{ key: key }`.
+    /// Parses the shorthand `{ key }` for `{ key: key }`.
     fn named_alone(&mut self, name: &str, line: u16) -> Sound<Kind> {
         if let Some(place) = self.variable(name, self.frames.len() - 1) {
             return Ok(Kind::Variable(place));
@@ -663,7 +664,7 @@ impl<'a> Parser<'a> {
             "nothing" | "null" | "undefined" | "None" | "nil" => return Ok(Kind::Nothing),
             "true" | "True" => return Ok(Kind::Truth(true)),
             "false" | "False" => return Ok(Kind::Truth(false)),
-            // Math.max and Object.keys are max and keys.
+            // `Math.max` and `Object.keys` are aliases of `max` and `keys`.
             "Math" | "Object" if self.takes(".") => {
                 let name = self.name("the function")?;
                 return self.named(name, line);
@@ -697,7 +698,7 @@ impl<'a> Parser<'a> {
                 return fault(line, *how);
             }
             let given = self.arguments()?;
-            // Whoever is told nothing may be told so without a word.
+            // `reply()` is short for `reply(nothing)`.
             if given.len() != *n_needed && !(given.is_empty() && *verb == Verb::Reply) {
                 return fault(line, *how);
             }
@@ -720,7 +721,7 @@ impl<'a> Parser<'a> {
     }
 }
 
-/// Whether a name is still to be had.
+/// Rejects a reserved name.
 fn check_free(name: &str, line: u16) -> Sound<()> {
     let is_taken = Word::ALL.iter().any(|(word, _)| *word == name)
         || Verb::ALL.iter().take(7).any(|(verb, ..)| *verb == name)
@@ -728,7 +729,7 @@ fn check_free(name: &str, line: u16) -> Sound<()> {
     if is_taken { fault(line, format!("{name} already means something else. Choose another name.")) } else { Ok(()) }
 }
 
-/// An operator, and how strongly it binds.
+/// Returns a token's binary operator and its precedence.
 fn operator(token: &Token) -> Option<(Operator, u8)> {
     Some(match token {
         Token::Sign("??") => (Operator::Else, 1),

@@ -1,6 +1,7 @@
-//! What a page asks, and what it is told: as text, since what runs the servers is a program of its own in the browser.
+//! The text protocol between the page and the script worker, which is a separate wasm module.
 //!
-//! A hunt takes seconds. So its first answer is only how far it is, and [`Workshop::go_on`] gives the next one.
+//! A search takes seconds, so its first response only reports progress. [`ScriptService::poll`] advances it and returns
+//! the next response.
 
 use std::fmt::Write;
 
@@ -12,36 +13,37 @@ use crate::error::Fault;
 use crate::search::{Find, How, Hunt, Hunted};
 use crate::transcript::Transcript;
 
-/// A question about a program.
+/// A request about a script.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Question {
-    /// What happens in this run?
+    /// Runs a scenario.
     Play(Scenario),
-    /// Which run breaks the promise? These steps are tried first, if there are any.
+    /// Searches for a counterexample, trying these steps first if there are any.
     Hunt(Vec<Step>),
 }
 
+/// A response to a [`Request`].
 #[derive(Clone, Debug, PartialEq)]
 pub enum Answer {
-    /// The program cannot run.
+    /// The script does not compile.
     Fault(Fault),
     Run(Box<Transcript>),
-    /// The hunt goes on; so many thousandths are done.
+    /// The search is still running. Progress is in thousandths.
     Underway(u16),
     Hunted(Hunted),
 }
 
-/// What answers. It keeps the hunt that goes on; what else is asked meanwhile does not end it.
+/// Serves requests and holds the running search. Requests to run a scenario do not interrupt it.
 #[derive(Default)]
 pub struct Workshop {
     hunt: Option<Hunt>,
 }
 
-/// How much of a hunt is done between two answers, in units of [`Job`].
+/// The amount of search between two responses, in [`Job`] units.
 const UNITS: u32 = 600;
 
 impl Workshop {
-    /// Answers a question about a program under the rules of a challenge.
+    /// Handles a request about a script under a challenge's rules.
     pub fn ask(&mut self, challenge: &Challenge, program: &str, question: &Question) -> Answer {
         let servers = match challenge.servers(program) {
             Ok(servers) => servers,
@@ -56,7 +58,7 @@ impl Workshop {
         }
     }
 
-    /// Goes on with the hunt.
+    /// Advances the running search.
     pub fn go_on(&mut self) -> Answer {
         let Some(hunt) = &mut self.hunt else { return Answer::Underway(0) };
         match hunt.advance(UNITS) {
@@ -68,7 +70,7 @@ impl Workshop {
         }
     }
 
-    /// The same from text to text.
+    /// Like [`handle`](Self::handle), with the request and response as text.
     pub fn ask_text(&mut self, text: &str) -> String {
         match read(text) {
             Some((challenge, program, question)) => self.ask(&challenge, program, &question).to_text(),
@@ -77,7 +79,7 @@ impl Workshop {
     }
 }
 
-/// A question as text: the name of the challenge with the word of its promise, the question and the program.
+/// Encodes a request as three parts on separate lines: the challenge and guarantee names, the command, and the script.
 pub fn write(challenge: &Challenge, program: &str, question: &Question) -> String {
     let question = match question {
         Question::Play(Scenario { steps, seed }) => format!("play {seed} {}", write_steps(steps)),
@@ -102,11 +104,11 @@ fn read(text: &str) -> Option<(Challenge, &str, Question)> {
     Some((challenge, program, question))
 }
 
-/// How an answer about a hunt begins that goes on.
+/// The prefix of a progress response.
 pub const UNDERWAY: &str = "underway ";
 
 impl Answer {
-    /// It as text.
+    /// Encodes the response.
     pub fn to_text(&self) -> String {
         match self {
             Answer::Fault(Fault { line, text }) => format!("fault {line} {text}"),
@@ -127,7 +129,7 @@ impl Answer {
         }
     }
 
-    /// From that text. Nothing if it is none.
+    /// Decodes a response. Returns `None` if it is malformed.
     pub fn from_text(text: &str) -> Option<Answer> {
         if let Some(permille) = text.strip_prefix(UNDERWAY) {
             return Some(Answer::Underway(permille.parse().ok()?));

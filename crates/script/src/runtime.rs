@@ -1,16 +1,17 @@
-//! Servers that do what a program says: a protocol for the simulator, its checks and its searches.
+//! The script runtime: implements the simulator's `Protocol` by calling a script's handlers, so that the checks and
+//! searches work on scripts too.
 //!
-//! The program has a function for each thing that can happen to a server:
+//! A script defines a handler for each kind of event:
 //!
-//! | function | when it is called |
+//! | handler | called when |
 //! |---|---|
-//! | `write(key, value)`, `read(key)`, `increment(key, by)` | somebody asks this server |
-//! | `message(m, from)` | another server has sent something |
-//! | `start()` | the server starts, also after a crash |
-//! | `stand()` | the server is to stand for election |
+//! | `write(key, value)`, `read(key)`, `increment(key, by)` | a client sends this server a request |
+//! | `message(m, from)` | a message arrives from another server |
+//! | `start()` | the server starts, or restarts after a crash |
+//! | `stand()` | the server should stand for election |
 //!
-//! `reply` answers whoever asked, also later from inside `ask` and `after`: each call knows on whose behalf it is made.
-//! A server that does not reply does not count, so that a vote needs no word for "no".
+//! `reply` responds to the caller, even later from a callback of `ask` or `after`, because each call carries the request
+//! that caused it. `ask` counts only the servers that reply, so a vote needs no explicit "no".
 
 use std::collections::{BTreeMap, VecDeque};
 use std::fmt;
@@ -31,26 +32,26 @@ use crate::interpreter::{EFFECTS_MAX, Effect, Scene, Turn, letter};
 use crate::parse::parse;
 use crate::value::{SIZE_MAX, Then, Value, Whole};
 
-/// How many steps the program of a server may take in a run.
+/// The maximum number of interpreter steps per server in a run.
 const STEPS_MAX: u32 = 400_000;
-/// How many timers of a server may run at the same time, and how many of its questions are remembered.
+/// The maximum number of pending timers, and of pending `ask` calls, per server.
 const OPEN_MAX: usize = 50;
 
-/// The functions that are called by the simulator.
+/// The handlers that the simulator calls.
 const HANDLERS: [&str; 8] = ["write", "read", "increment", "add", "withdraw", "message", "start", "stand"];
 
-/// Who may write. Some promises are about one writer; the others get no answer.
+/// The writes that a cluster accepts. Some guarantees assume a single writer, so other writes get no response.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Writers {
     #[default]
     All,
-    /// Whoever asks server A.
+    /// Only writes sent to server A.
     OnlyAtA,
-    /// The same, and only once.
+    /// Only the first write sent to server A.
     OnceAtA,
 }
 
-/// A cluster whose servers all run one program.
+/// A cluster whose servers all run the same script.
 #[derive(Clone, Debug)]
 pub struct Scripted {
     program: Rc<Program>,
@@ -58,7 +59,7 @@ pub struct Scripted {
     pub writers: Writers,
 }
 
-/// A server.
+/// The state of one scripted server.
 #[derive(Clone)]
 pub struct Server {
     id: u8,
@@ -68,47 +69,47 @@ pub struct Server {
     n_asked: u32,
     n_timers: usize,
     n_steps: u32,
-    /// What each write was put on top of that this server has taken.
+    /// For each write that this server accepted, the writes that it was based on.
     origins: Vec<(OpId, Vec<OpId>)>,
-    /// Why its program has stopped, if it has.
+    /// The error that stopped the script, if any.
     fault: Option<Fault>,
 }
 
-/// What a server has asked others.
+/// An `ask` call that is waiting for replies.
 #[derive(Clone, Debug)]
 struct Question {
     id: u32,
     n_needed: usize,
     replies: Vec<Value>,
-    /// A bit for each server that has replied.
+    /// A bit mask of the servers that have replied.
     heard: u32,
     then: Rc<Whole<Then>>,
     cause: Cause,
 }
 
-/// On whose behalf something is done.
+/// The request on whose behalf a handler runs, and where its reply goes.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Cause {
     asker: Asker,
     request: Option<OpId>,
 }
 
-/// Who gets the reply.
+/// The recipient of `reply`.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 enum Asker {
     #[default]
     Nobody,
-    /// A person, and how the answer is read.
+    /// A client, and how to interpret the reply.
     Person(u8, Reading),
     Server(u8, u32),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Reading {
-    /// That it is done.
+    /// An acknowledgement.
     Done,
     Value,
-    /// The number after this was added, on top of what that request had left.
+    /// The counter after an increment, with the amount added and the write that it was added to.
     Sum(u32, Option<OpId>),
 }
 
@@ -132,26 +133,26 @@ pub struct Timer {
     cause: Cause,
 }
 
-/// What a server has sent itself, and has still to take.
+/// Messages that a server has sent to itself and not yet handled.
 type Own = VecDeque<Message>;
 
 impl Scripted {
-    /// Servers that run this program.
+    /// Compiles a script into a cluster of `n_servers`.
     ///
     /// # Errors
-    /// Names what is wrong with the program, its line and the cure.
+    /// Returns the first error in the script, with its line and fix.
     pub fn new(source: &str, n_servers: u8) -> Result<Scripted, Fault> {
         let program = parse(source).map_err(|fault| *fault)?;
         let program = checked(program).map_err(|fault| *fault)?;
         Ok(Scripted { program: program.into(), n_servers, writers: Writers::All })
     }
 
-    /// The place of a function that has a name.
+    /// Returns the index of a named function.
     fn function(&self, name: &str) -> Option<u16> {
         self.program.functions.iter().position(|function| &*function.name == name).map(|place| place as u16)
     }
 
-    /// Calls a function and does what it wants; then the server takes what it has sent itself.
+    /// Calls a function, applies its effects, and then handles the messages that the server sent to itself.
     fn call(
         &self,
         server: &mut Server,
@@ -218,7 +219,7 @@ impl Scripted {
         for effect in effects {
             self.carry_out(server, effect, cause, out, own);
         }
-        // Questions that nobody replies to any more are forgotten.
+        // Drop the oldest `ask` calls, which are unlikely to get further replies.
         let n_old = server.questions.len().saturating_sub(OPEN_MAX);
         server.questions.drain(..n_old);
     }
@@ -251,7 +252,7 @@ impl Scripted {
                 let kind = MessageKind::Asked(id);
                 whom.into_iter().for_each(|to| post(to, Message { kind, what: what.clone(), request }));
             }
-            // Of the background: servers that tell each other something for ever do not keep a run going.
+            // A background timer, so that periodic gossip does not keep the run alive for ever.
             Effect::After(pause, then) => {
                 server.n_timers += 1;
                 out.background(Tick(pause * 1_000), Timer { then, cause });
@@ -262,7 +263,7 @@ impl Scripted {
         }
     }
 
-    /// A message arrives, perhaps from the server itself.
+    /// Handles a message, possibly from the server itself.
     fn take(&self, server: &mut Server, from: u8, message: Message, out: &mut Outbox<Self>, own: &mut Own) {
         let Message { kind, what, request } = message;
         let asker = match kind {
@@ -279,7 +280,7 @@ impl Scripted {
     fn take_reply(&self, server: &mut Server, from: u8, id: u32, reply: Value, out: &mut Outbox<Self>, own: &mut Own) {
         let Some(place) = server.questions.iter().position(|question| question.id == id) else { return };
         let question = &mut server.questions[place];
-        // A message may arrive twice, and its sender counts once.
+        // Ignore duplicate replies.
         if question.heard >> from & 1 == 1 {
             return;
         }
@@ -303,7 +304,7 @@ impl Scripted {
         }
     }
 
-    /// Whether a write is let in, where not everybody may write.
+    /// Returns whether [`Writers`] allows a write at this server.
     fn is_let_in(&self, server: &Server) -> bool {
         match self.writers {
             Writers::All => true,
@@ -313,7 +314,7 @@ impl Scripted {
     }
 }
 
-/// A program that can do something, whose functions have the names that are called.
+/// Rejects a script that defines no handler.
 fn checked(program: Program) -> Sound<Program> {
     let names = || program.functions.iter().map(|function| &*function.name);
     if !names().any(|name| HANDLERS.contains(&name)) {
@@ -323,17 +324,17 @@ fn checked(program: Program) -> Sound<Program> {
 }
 
 impl Server {
-    /// What its program said when it failed.
+    /// Returns the error that stopped the script, if any.
     pub fn fault(&self) -> Option<&Fault> {
         self.fault.as_ref()
     }
 
-    /// What it keeps on its disk, and what in memory.
+    /// Returns the server's disk and memory.
     pub fn keeps(&self) -> [&Value; 2] {
         [&self.disk, &self.memory]
     }
 
-    /// Whether it keeps within its limits, after a call of the function on this line.
+    /// Checks the server's resource limits after a call to the function on `line`.
     fn check(&self, effects: &[Effect], line: u16) -> Sound<()> {
         let n_timers = self.n_timers + effects.iter().filter(|effect| matches!(effect, Effect::After(..))).count();
         if self.disk.size() + self.memory.size() > SIZE_MAX {
@@ -355,7 +356,7 @@ impl Server {
     }
 }
 
-/// What the next things that it does depend on.
+/// Prints the state that determines future behaviour. The search hashes this output.
 impl fmt::Debug for Server {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Server { disk, memory, questions, origins, fault, .. } = self;
@@ -363,12 +364,12 @@ impl fmt::Debug for Server {
     }
 }
 
-/// Who has written what a person or a check sees of a value: a number or text, or the part `value` of a record.
+/// Returns the request that wrote a value: a number or string, or a record's `value` field.
 fn source(value: &Value) -> Option<OpId> {
     value.source().or_else(|| value.part(&Value::text("value")).source())
 }
 
-/// A value as people and checks know it. `None` for what is nothing.
+/// Converts a script value to one that clients and checks understand. `nothing` becomes `None`.
 fn known(value: &Value) -> Result<Option<history::Value>, String> {
     match value {
         Value::Nothing => Ok(None),
@@ -389,7 +390,7 @@ fn answer(op: OpId, reading: Reading, reply: &Value) -> Result<Answer, String> {
     let seen = match (reading, reply) {
         (Reading::Done, _) => Vec::new(),
         (Reading::Value, reply) => known(reply)?.map_or_else(Vec::new, |value| seen(value, reply.source())),
-        // The checks want to know what it was added to.
+        // The checks need the value before the increment.
         (Reading::Sum(by, before), Value::Number(sum, _)) => match sum - i64::from(by) {
             0 => Vec::new(),
             old => seen(history::Value::Number(old), before),
@@ -399,7 +400,7 @@ fn answer(op: OpId, reading: Reading, reply: &Value) -> Result<Answer, String> {
     Ok(Answer { op, outcome: Outcome::Done(seen), context: VersionVector::default() })
 }
 
-/// A value that somebody has asked to write.
+/// Converts a written value to a script value, tagged with its request.
 fn given(value: &history::Value, op: OpId) -> Value {
     match value {
         history::Value::Number(number) => Value::Number(*number, Some(op)),
@@ -456,7 +457,7 @@ impl Protocol for Scripted {
             Some(function) => self.call(server, (function, &[]), given, cause, out),
             None => out.note(format!("has no function {name}")),
         }
-        // A number that the program has worked out belongs to the request that it was worked out for.
+        // Attribute a number that the script computed to the request that it was computed for.
         if let Value::Number(number, None) = server.disk.part(&key) {
             let _ = server.disk.put(&[key], Value::Number(number, Some(op)), false);
         }
@@ -525,7 +526,7 @@ impl Cluster for Scripted {
     }
 }
 
-/// The first word is its kind, by which pictures choose its look.
+/// The first word is the message kind, from which the visualisation picks its style.
 impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let word = match self.kind {

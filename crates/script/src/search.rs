@@ -1,9 +1,10 @@
-//! The run that breaks a program, and what it is worth if none is found.
+//! Counterexample search for challenges: exhaustive search, then random testing with shrinking.
 //!
-//! First the shortest runs are tried, all of them, as the labs do it (`faultline_model::counterexample`). That search
-//! knows writes, reads, crashes, cuts and late messages. Then come thousands of random runs, in which more can happen;
-//! one that breaks the promise is made as short as it goes. If there is none, or none as short, the run that breaks the
-//! challenge's starter is played, provided that it breaks this program, too. The answer says which of the three it was.
+//! First all short runs are tried, as in the labs (`faultline_model::counterexample`). That search covers writes,
+//! reads, crashes, partitions and delayed messages. Then come 3,000 random runs with more kinds of action, such as
+//! duplicated requests and likes. A failing one is shrunk as far as possible. If none fails, or none is as short, the
+//! known counterexample for the challenge's starter is used, provided that it breaks this script too. The result says
+//! which of the three methods succeeded, and how much was covered if none did.
 
 use faultline_model::counterexample::{Question, Search};
 use faultline_model::history::{Command, Value};
@@ -16,70 +17,74 @@ use faultline_model::tick::Tick;
 use crate::challenges::{Challenge, Judged, N_PEOPLE, N_SERVERS, Scenario, Trouble};
 use crate::runtime::{Scripted, Writers};
 
-/// Something that may happen in a random run.
+/// An action or fault in a random run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Chance {
     Write,
     WriteAtA,
-    /// Every server is asked to write, by another person each.
+    /// A different client writes to each server.
     WriteEverywhere,
     Read,
     Like,
     ReadLikes,
+    /// A server stands for election.
     Stand,
-    /// A crash and a new start.
+    /// A crash followed by a restart.
     Restart,
     RestartA,
-    /// A crash for good, once.
+    /// A permanent crash. Happens at most once.
     Burn,
-    /// A server is cut off for a while.
+    /// A temporary partition that isolates one server.
     Cut,
     Slow,
-    /// A message arrives twice.
+    /// A duplicated message.
     Copy,
 }
 
-/// How many random runs are tried.
+/// The number of random runs.
 const N_RANDOM: u32 = 3_000;
-/// Up to so many things happen in one, within so many milliseconds.
+/// The maximum number of actions in a random run, and the time span in which they start, in milliseconds.
 const N_MOVES: u64 = 8;
 const SPAN: u64 = 50;
-/// The units of [`Job`] that a run counts for.
+/// The cost of one run in [`Job`] units.
 const UNITS_A_RUN: u32 = 60;
 
-/// What came of a hunt.
+/// The result of a search.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Hunted {
     pub found: Option<Find>,
-    /// How many runs were tried.
+    /// The number of runs tried.
     pub n_runs: u32,
-    /// All runs of up to so many steps were among them.
+    /// The number of steps up to which the search was exhaustive.
     pub n_steps: u8,
 }
 
-/// A run that breaks the promise.
+/// A run that violates the guarantee.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Find {
     pub scenario: Scenario,
+    /// The failure that the run shows.
     pub trouble: Trouble,
+    /// The method that found the run.
     pub how: How,
 }
 
+/// The method that found a counterexample.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum How {
-    /// There is no shorter one.
+    /// Exhaustive search, so there is no shorter one.
     Shortest,
-    /// By luck, and then made shorter.
+    /// Random testing, followed by shrinking.
     ByLuck,
-    /// It was prepared: by a teacher, or for the challenge's starter.
+    /// A prepared run, from a teacher or from the challenge.
     Prepared,
 }
 
-/// A hunt that can be interrupted anywhere.
+/// A counterexample search as an interruptible [`Job`].
 pub struct Hunt<P: Judged = Scripted> {
     challenge: Challenge,
     servers: P,
-    /// A run that a teacher has prepared, until it was tried.
+    /// A teacher's prepared run, until it has been tried.
     given: Vec<Step>,
     search: Option<Box<Search<P>>>,
     n_runs: u32,
@@ -88,7 +93,7 @@ pub struct Hunt<P: Judged = Scripted> {
 }
 
 impl<P: Judged> Hunt<P> {
-    /// Begins with nothing.
+    /// Creates a search.
     pub fn new(challenge: &Challenge, servers: P) -> Hunt<P> {
         let (n_steps, n_late) = challenge.scope;
         let search = || {
@@ -104,7 +109,7 @@ impl<P: Judged> Hunt<P> {
         Hunt { challenge: *challenge, servers, given: Vec::new(), search, n_runs: 0, n_steps: 0, n_random: 0 }
     }
 
-    /// The same hunt, which tries this run first; no steps stand for none.
+    /// Tries these steps first, unless they are empty.
     pub fn beginning_with(self, given: Vec<Step>) -> Hunt<P> {
         Hunt { given, ..self }
     }
@@ -118,7 +123,7 @@ impl<P: Judged> Hunt<P> {
         Some(Hunted { found, n_runs: self.n_runs, n_steps: self.n_steps })
     }
 
-    /// The run that is known to break the starter, if it breaks this program.
+    /// Returns the starter's known counterexample, if it also breaks this script.
     fn prepared(&self) -> Option<Find> {
         let steps = parse_steps(self.challenge.breaks()).0;
         self.found(Scenario { steps, seed: 0 }, How::Prepared)
@@ -165,13 +170,13 @@ impl<P: Judged> Job for Hunt<P> {
     }
 }
 
-/// Plays the random run of that number. Gives it, as short as it goes, if it breaks the promise.
+/// Runs the random run with this number. If it violates the guarantee, returns it shrunk as far as possible.
 pub fn try_number<P: Judged>(challenge: &Challenge, servers: &P, number: u32) -> Option<Scenario> {
     let breaks = |moves: &[Vec<Step>], seed: u64| {
         let scenario = scenario(moves, seed);
         challenge.try_out(servers, &scenario).trouble.map(|_| scenario)
     };
-    // Each fourth has the steady network that is easiest to follow.
+    // Every fourth run has a fixed-latency network, which is the easiest to follow.
     let seed = if number.is_multiple_of(4) { 0 } else { number.into() };
     let mut moves = moves(challenge, &mut stream(number.into(), "trial", challenge.name));
     let mut shortest = breaks(&moves, seed)?;
@@ -199,7 +204,8 @@ fn scenario(moves: &[Vec<Step>], seed: u64) -> Scenario {
     Scenario { steps, seed }
 }
 
-/// What happens in a random run. What belongs together, such as a crash and the new start, is one move.
+/// Generates a random run as groups of steps. Steps that belong together, such as a crash and its restart, form one
+/// group and are shrunk together.
 fn moves(challenge: &Challenge, luck: &mut Stream) -> Vec<Vec<Step>> {
     let mut draw = |n: u64| uniform_53(luck) % n.max(1);
     let mut making = Making { n_values: 0, free_from: 0, has_burnt: false, asked: Vec::new() };
@@ -210,7 +216,7 @@ fn moves(challenge: &Challenge, luck: &mut Stream) -> Vec<Vec<Step>> {
     times.sort_unstable();
     chances.extend(challenge.ends);
     let last = SPAN + 20;
-    // Where messages are on time, there is room for them between any two moves.
+    // If messages must be on time, leave room for their delivery between any two actions.
     let (pause, n) = (if challenge.is_on_time { 100 } else { 0 }, chances.len() as u64);
     let times: Vec<u64> = match challenge.is_on_time {
         true => (1..=n).map(|place| place * pause).collect(),
@@ -223,13 +229,13 @@ fn moves(challenge: &Challenge, luck: &mut Stream) -> Vec<Vec<Step>> {
     moves.filter(|steps| !steps.is_empty()).collect()
 }
 
-/// What a random run has had so far.
+/// The state of a random run under construction.
 struct Making {
     n_values: i64,
-    /// One server is down at a time.
+    /// The earliest time for the next crash. Only one server is down at a time.
     free_from: u64,
     has_burnt: bool,
-    /// When somebody has asked: there is something to copy right after.
+    /// The times of the like requests. A duplicate is injected just after one.
     asked: Vec<u64>,
 }
 

@@ -1,7 +1,8 @@
-//! A run of servers that somebody has written, as text: how a page shows what was played elsewhere.
+//! A serialisable transcript of a scripted run, which the worker sends to the page.
 //!
-//! The page's part of the program has no language in it. What runs the servers sends it the run ([`Recorded`]), a line
-//! each time that a server keeps something else, and what went wrong. The times are microseconds.
+//! The page's chunk does not contain the interpreter. The transcript has the run ([`Recorded`]), each change of a
+//! server's state, and any failure. It implements `Recording`, so every lab's visualisation can show it. Times are in
+//! microseconds.
 
 use std::fmt::Write;
 use std::str::FromStr;
@@ -18,36 +19,36 @@ use crate::challenges::{Challenge, N_PEOPLE, N_SERVERS, Scenario, Trouble};
 use crate::runtime::{Scripted, Server};
 use crate::value::Value;
 
-/// How many lines stand on a server's card.
+/// The maximum number of lines on a server's card.
 const CARD_MAX: usize = 3;
 
-/// A run, ready to be shown.
+/// A scripted run, ready for display.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Transcript {
     run: Recorded,
-    /// What each server keeps, from when on, by time.
+    /// Each change of a server's state, in time order.
     kept: Vec<(Tick, u8, Kept)>,
-    /// What went wrong, in a sentence, and the line of the program if it is its fault.
+    /// The failure message, with the script line or 0.
     pub trouble: Option<(u16, String)>,
-    /// The requests that show it, each with when it could first be seen.
+    /// The violating operations, each with the time at which the violation became visible.
     pub wrong: Vec<(OpId, Tick)>,
-    /// Reads that got an old value, and writes that were saved and are gone, each with when it could first be seen.
+    /// Stale reads and lost acknowledged writes, each with the time at which it became visible.
     pub wronged: Vec<(OpId, Tick)>,
-    /// What the program does wrong even if nothing breaks.
+    /// The script's failure in the fault-free run, if any.
     pub silence: Option<String>,
 }
 
-/// What a server keeps.
+/// A snapshot of a server's disk and memory, formatted for display.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Kept {
-    /// For its card in the picture: `x=1`.
+    /// The lines of the server's card in the visualisation, such as `x=1`.
     pub card: Vec<String>,
     pub disk: String,
     pub memory: String,
 }
 
 impl Transcript {
-    /// Plays a scenario.
+    /// Runs a scenario and records it.
     pub fn of(challenge: &Challenge, servers: &Scripted, scenario: &Scenario) -> Transcript {
         let played = challenge.try_out(servers, scenario);
         let wronged = challenge.wronged(servers, &played);
@@ -77,24 +78,24 @@ impl Transcript {
         Transcript { run: Recorded::of_trace(trace), kept, trouble, wrong: played.wrong, wronged, silence }
     }
 
-    /// Three servers and three people who have not done anything yet.
+    /// Returns an empty run with three servers and three clients.
     pub fn empty() -> Transcript {
         Transcript { run: Recorded::empty(N_SERVERS, N_PEOPLE), ..Transcript::default() }
     }
 
-    /// When the last person had an answer, or gave up.
+    /// Returns the time at which the last client got a response or timed out.
     pub fn last_answer(&self) -> Tick {
         let answers = self.run.operations().iter().filter_map(|operation| operation.returned);
         answers.max().unwrap_or(self.run.end())
     }
 
-    /// What a server keeps at a time.
+    /// Returns a server's state at a time.
     pub fn kept(&self, server: u8, at: Tick) -> Option<&Kept> {
         let until = self.kept.partition_point(|(from, ..)| *from <= at);
         self.kept[..until].iter().rev().find(|(_, of, _)| *of == server).map(|(.., kept)| kept)
     }
 
-    /// It as text: first what the run does not say, then a blank line and the run.
+    /// Serialises the transcript: its own fields, a blank line, and then the run.
     pub fn to_text(&self) -> String {
         let mut text = String::new();
         for (at, server, Kept { card, disk, memory }) in &self.kept {
@@ -115,7 +116,7 @@ impl Transcript {
         text + "\n" + &self.run.to_text()
     }
 
-    /// From that text. Nothing if it is none.
+    /// Parses a transcript. Returns `None` if it is malformed.
     pub fn from_text(text: &str) -> Option<Transcript> {
         let (own, run) = match text.strip_prefix('\n') {
             Some(run) => ("", run),
@@ -170,12 +171,12 @@ impl Kept {
     }
 }
 
-/// A text that stands on one line.
+/// Replaces newlines and tabs with spaces.
 fn line(text: &str) -> String {
     text.replace(['\n', '\t'], " ")
 }
 
-/// A request, with when something could first be seen of it.
+/// Parses an operation id and a time.
 fn request(text: &str) -> Option<(OpId, Tick)> {
     let (op, at) = text.split_once(' ')?;
     Some((OpId(op.parse().ok()?), Tick(at.parse().ok()?)))

@@ -1,10 +1,10 @@
-//! What a program works with: numbers, texts, lists and records.
+//! The script language's values: numbers, strings, lists, records and closures.
 //!
-//! Lists and records are values. They are shared until one of their owners changes them, so it costs nothing to send or
-//! to keep one. Each knows how large it is, parts of its parts included: nothing grows without a limit, and nothing can
-//! contain itself.
+//! Lists and records have value semantics and are copy-on-write, so sending or storing one is free. Each tracks its
+//! total size and depth, so nothing grows without bound, and nothing can contain itself.
 //!
-//! A number or text knows which request has brought it, so that the checks can tell whose write a reader saw.
+//! Numbers and strings are tagged with the request that wrote them, so that the checks can tell whose write a read
+//! returned.
 
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
@@ -13,14 +13,14 @@ use std::rc::Rc;
 
 use faultline_model::ids::OpId;
 
-/// How many things a list or record may have, those within its parts included.
+/// The maximum number of values in a list or record, including nested ones.
 pub const SIZE_MAX: u32 = 500;
-/// How deep lists and records may lie in each other.
+/// The maximum nesting depth of lists and records.
 const DEPTH_MAX: u8 = 8;
-/// How many letters a text may have.
+/// The maximum length of a string, in bytes.
 pub const TEXT_MAX: usize = 1_000;
 
-/// A value of a program.
+/// A script value.
 #[derive(Clone, Default)]
 pub enum Value {
     #[default]
@@ -30,11 +30,11 @@ pub enum Value {
     Text(Rc<str>, Option<OpId>),
     List(Rc<Whole<Vec<Value>>>),
     Record(Rc<Whole<BTreeMap<Rc<str>, Value>>>),
-    /// A function that is called later.
+    /// A closure.
     Function(Rc<Whole<Then>>),
 }
 
-/// Something that has parts.
+/// A compound value with its cached size and depth.
 #[derive(Clone, Debug, Default)]
 pub struct Whole<T> {
     pub parts: T,
@@ -42,29 +42,29 @@ pub struct Whole<T> {
     depth: u8,
 }
 
-/// A function and the values that it remembers.
+/// A function with its captured values.
 #[derive(Clone, Debug, Default)]
 pub struct Then {
     pub function: u16,
     pub remembers: Vec<Value>,
 }
 
-/// Why a value cannot be.
+/// The reason that a value cannot be created or modified.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Refusal {
     TooLarge,
     TooDeep,
-    /// A function is neither kept nor sent.
+    /// Functions cannot be stored or sent.
     Function,
-    /// A list has no such place.
+    /// The list index is invalid.
     Place,
-    /// It is a number or a text, and has no parts.
+    /// The value is not a list or record.
     NoParts,
-    /// It also stands somewhere else, where it would not change.
+    /// The value is aliased, and the change would not be visible through the other reference.
     Shared,
 }
 
-/// How large and how deep something is that has these parts.
+/// Computes the size and depth of a compound value from its children.
 fn measure<'a>(parts: impl Iterator<Item = &'a Value>) -> (u32, u8) {
     parts.fold((1, 1), |(size, depth), part| (size + part.size(), depth.max(part.depth() + 1)))
 }
@@ -84,7 +84,7 @@ impl<T> Whole<T> {
         }
     }
 
-    /// Something in it has another size now.
+    /// Updates the size and depth after a child has changed.
     fn regrow(&mut self, before: u32, part: (u32, u8)) -> Result<(), Refusal> {
         self.size = self.size + part.0 - before;
         self.depth = self.depth.max(part.1 + 1);
@@ -118,7 +118,7 @@ impl Value {
         Ok(Value::Function(Whole::new(Then { function, remembers }, size)?))
     }
 
-    /// How many things it is made of.
+    /// Returns the number of values that this one consists of, including itself.
     pub fn size(&self) -> u32 {
         match self {
             Value::List(list) => list.size,
@@ -141,7 +141,7 @@ impl Value {
         matches!(self, Value::Nothing)
     }
 
-    /// As in JavaScript: all but nothing, `false`, 0 and the empty text. Here a list or record always holds.
+    /// Returns whether the value is truthy. As in JavaScript, only `nothing`, `false`, 0 and the empty string are not.
     pub fn holds(&self) -> bool {
         match self {
             Value::Nothing => false,
@@ -152,7 +152,7 @@ impl Value {
         }
     }
 
-    /// The request that has brought it.
+    /// Returns the request that wrote the value.
     pub fn source(&self) -> Option<OpId> {
         match self {
             Value::Number(_, source) | Value::Text(_, source) => *source,
@@ -160,7 +160,7 @@ impl Value {
         }
     }
 
-    /// A part of a list or a record. Whatever has no such part gives nothing.
+    /// Indexes a list or record. A missing element is `nothing`.
     pub fn part(&self, part: &Value) -> Value {
         let found = match (self, part) {
             (Value::Record(record), part) => record.parts.get(&*part.name()).cloned(),
@@ -178,13 +178,16 @@ impl Value {
         found.unwrap_or_default()
     }
 
-    /// It as the name of a part of a record.
+    /// Converts the value to a record key.
     fn name(&self) -> Rc<str> {
         if let Value::Text(text, _) = self { text.clone() } else { self.to_string().into() }
     }
 
-    /// Puts a value into a part of a part. Records appear on the way where there is nothing yet, and a part that is to
-    /// be nothing goes. `is_own` refuses to change what somebody else holds, too: he would not see the change.
+    /// Assigns to a nested element. Missing records along the path are created, and assigning `nothing` removes a
+    /// field.
+    ///
+    /// With `reject_shared`, modifying an aliased value is an error, because the other reference would not see the
+    /// change.
     pub fn put(&mut self, path: &[Value], value: Value, is_own: bool) -> Result<(), Refusal> {
         let Some((part, rest)) = path.split_first() else {
             *self = value;
@@ -207,7 +210,7 @@ impl Value {
         match self {
             Value::Record(record) => {
                 let (record, name) = (Rc::make_mut(record), part.name());
-                // What is not there has no size yet.
+                // A missing field has size zero.
                 let before = record.parts.get(&name).map_or(0, Value::size);
                 let inner = record.parts.entry(name.clone()).or_default();
                 inner.put(rest, value, is_own)?;
@@ -234,7 +237,7 @@ impl Value {
         }
     }
 
-    /// The same, to be changed by whoever gets it: a message belongs to its receiver.
+    /// Returns an unshared shallow copy, so that the receiver of a message can modify it.
     pub fn fresh(self) -> Value {
         match self {
             Value::Record(record) => Value::Record(Rc::new((*record).clone())),
@@ -243,7 +246,7 @@ impl Value {
         }
     }
 
-    /// Which is more. Nothing is less than all else, so that what has no version yet is older than every version.
+    /// Compares two values. `nothing` is less than everything else, so a missing version is older than any version.
     pub fn order(&self, other: &Value) -> Option<Ordering> {
         match (self, other) {
             (Value::Nothing, Value::Nothing) => Some(Ordering::Equal),
@@ -255,7 +258,7 @@ impl Value {
         }
     }
 
-    /// What it is called in a message.
+    /// Returns the type's name for error messages.
     pub fn kind(&self) -> &'static str {
         match self {
             Value::Nothing => "nothing",
@@ -273,7 +276,7 @@ fn refuse_functions<'a>(mut parts: impl Iterator<Item = &'a Value>) -> Result<()
     if parts.any(|part| matches!(part, Value::Function(_))) { Err(Refusal::Function) } else { Ok(()) }
 }
 
-/// Equal parts make equal values, whoever has brought them.
+/// Structural equality, ignoring which request wrote the values.
 impl PartialEq for Value {
     fn eq(&self, other: &Value) -> bool {
         match (self, other) {
@@ -288,7 +291,7 @@ impl PartialEq for Value {
     }
 }
 
-/// As a program would write it, without the quotes: `{key: x, value: 1}`.
+/// Formats the value as script source, without quotes: `{key: x, value: 1}`.
 impl fmt::Display for Value {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -313,8 +316,8 @@ impl fmt::Display for Value {
     }
 }
 
-/// The same with what else tells states apart. The search hashes it, letter by letter, since it takes long pieces for
-/// names in our source.
+/// Also prints the source requests, which distinguish states. The search hashes this output. Strings are written
+/// character by character, because the hasher assumes that long fragments are static names from our source.
 impl fmt::Debug for Value {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -1,4 +1,4 @@
-//! Each challenge's starter works until something breaks, its solution holds, and each bad program ends in a sentence.
+//! Each challenge's starter has a counterexample, its solution has none, and every bad script gives a readable error.
 
 use std::time::{Duration, Instant};
 
@@ -8,7 +8,7 @@ use faultline_model::scenario::write_steps;
 use faultline_script::challenges::{Challenge, LADDER, Trouble};
 use faultline_script::search::{How, Hunt, try_number};
 
-/// What is found in a program, and how.
+/// Searches a script for a counterexample and summarises the result.
 fn hunted(challenge: &'static Challenge, source: &str) -> String {
     let servers = challenge.servers(source).expect("the program is sound");
     let hunted = job::run(Hunt::new(challenge, servers));
@@ -104,7 +104,7 @@ fn each_prepared_run_breaks_its_starter_and_no_solution() {
     }
 }
 
-/// Programs that go too far or are wrong.
+/// Scripts that exceed a limit or contain an error.
 const BAD: [(&str, &str); 36] = [
     ("an endless loop", "function read(key) {\n  while (true) { }\n}"),
     ("a call of itself", "function read(key) {\n  read(key)\n}"),

@@ -1,9 +1,10 @@
-//! The challenges for protocols in Rust: each first program answers everybody and breaks, and a better one holds.
+//! The Rust challenges: each starter passes the fault-free run but has a counterexample, and a better protocol has
+//! none.
 
 #[path = "../examples/challenges/kit.rs"]
 mod kit;
 
-/// What the judge says of each first program.
+/// Declares the starter modules and a function that checks them all.
 macro_rules! firsts {
     ($($module:ident $path:tt)*) => {
         $(
@@ -44,7 +45,7 @@ fn all_first_programs_answer_everybody_and_break() {
     }
 }
 
-/// What was written for a challenge keeps the promise of an easier one.
+/// A challenge's starter solves an easier challenge.
 #[test]
 fn programs_that_keep_their_promise_hold() {
     assert!(judge("wait_for_two", &read_from_two::Mine).is_ok(), "it waits for two");

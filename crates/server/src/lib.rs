@@ -1,35 +1,35 @@
-//! Serves a static site to the browsers of this machine: which file an address means, and how it is sent.
+//! A minimal HTTP server for static files on localhost.
 //!
-//! The development server reads the files from a folder and adds its script for reloading; the installed program has
-//! them within itself. Both give what they have by its path from the site's root.
+//! The development server reads the files from a folder and injects its live-reload script. The installed CLI has them
+//! embedded. Both supply files by their path from the site root.
 //!
-//! Each request has a connection and a thread of its own. A browser keeps connections open for a while, and a library
-//! that had threads for some of them left others without an answer.
+//! Each request gets its own connection and thread. Browsers keep idle connections open, and `tiny_http`, with threads
+//! for only some of them, left others unanswered.
 //!
-//! Left out: compression, caching, ranges, requests that send something. This is no server for the public.
+//! There is no compression, caching, range support or request body. Do not expose it to the public.
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{SocketAddr, TcpListener, TcpStream};
 use std::thread;
 use std::time::Duration;
 
-/// What all pages allow themselves, as an element of their head: nothing from elsewhere, no inline code, and frames of
-/// their own site, in which cards show runs. The page for `trunk serve` goes without, because Trunk's script for
-/// reloading is inline.
+/// The content security policy of every page, as a `<meta>` tag: nothing from other origins, no inline code, and only
+/// same-origin iframes, in which cards show runs. The page for `trunk serve` has none, because Trunk's reload script is
+/// inline.
 pub const POLICY: &str = "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; \
     script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' data:; connect-src 'self'; \
     font-src 'self'; manifest-src 'self'; frame-src 'self'; base-uri 'none'; form-action 'self'\">";
-/// What stands in the place of a page that is not there.
+/// The page served for unknown paths.
 pub const LOST: &str = "404.html";
-/// The longest head of a request that is read, in bytes; the labs' links have up to 16,384 letters.
+/// The maximum size of a request head, in bytes. Lab URLs can be up to 16,384 characters long.
 const HEAD_MAX: u64 = 100_000;
-/// Browsers open connections in case they need them.
+/// Generous, because browsers open connections speculatively.
 const PATIENCE: Duration = Duration::from_secs(60);
 
-/// Waits for browsers of this machine at a port; 0 for one that is free.
+/// Binds a port on localhost. Port 0 picks a free one.
 ///
 /// # Errors
-/// The port is taken or not allowed. The sentence names `command`, with which another one is chosen.
+/// Fails if the port is in use or not permitted. The message shows how to rerun `command` with another port.
 pub fn listen(port: u16, command: &str) -> Result<(TcpListener, SocketAddr), String> {
     let listening = TcpListener::bind(("127.0.0.1", port)).and_then(|it| it.local_addr().map(|address| (it, address)));
     listening.map_err(|error| {
@@ -41,26 +41,26 @@ pub fn listen(port: u16, command: &str) -> Result<(TcpListener, SocketAddr), Str
     })
 }
 
-/// A browser that waits for an answer.
+/// A GET or HEAD request that awaits its response.
 pub struct Request {
-    /// What it asks for, from the slash on.
+    /// The request target, starting with a slash.
     url: String,
     is_head: bool,
     stream: TcpStream,
 }
 
 impl Request {
-    /// What was asked for: `/labs/cap/?side=ap`.
+    /// Returns the path and query, such as `/labs/cap/?side=ap`.
     pub fn url(&self) -> &str {
         &self.url
     }
 
-    /// Reads the head; none if there is none, or if something else than a file is wanted.
+    /// Reads the request head. Returns `None` if it is incomplete or the method is not GET or HEAD.
     fn read(stream: TcpStream) -> Option<Request> {
         stream.set_read_timeout(Some(PATIENCE)).ok()?;
         let mut lines = BufReader::new((&stream).take(HEAD_MAX)).lines();
         let first = lines.next()?.ok()?;
-        // To the end, or the browser takes the answer for an accident.
+        // Read the whole head, or the browser treats the response as a connection error.
         lines.map_while(Result::ok).find(String::is_empty)?;
         let mut words = first.split(' ');
         let is_head = match words.next()? {
@@ -77,12 +77,12 @@ impl Request {
             bytes.len()
         );
         let body = if self.is_head { &[] } else { bytes };
-        // The browser may have gone.
+        // The client may have disconnected.
         let _ = self.stream.write_all(head.as_bytes()).and_then(|()| self.stream.write_all(body));
     }
 }
 
-/// Answers until the program ends.
+/// Accepts connections for ever, and calls `handler` for each request on its own thread.
 pub fn answer_each(server: &TcpListener, answer: impl Fn(Request) + Clone + Send + 'static) {
     for stream in server.incoming().flatten() {
         let answer = answer.clone();
@@ -90,7 +90,7 @@ pub fn answer_each(server: &TcpListener, answer: impl Fn(Request) + Clone + Send
     }
 }
 
-/// Answers with the file that the address means. `read` gives the bytes of a path from the site's root, such as
+/// Responds with the file for the request's URL. `read` returns the contents of a path from the site root, such as
 /// `labs/cap/index.html`.
 pub fn answer(request: Request, read: &dyn Fn(&str) -> Option<Vec<u8>>) {
     match look_up(request.url(), read) {
@@ -100,14 +100,14 @@ pub fn answer(request: Request, read: &dyn Fn(&str) -> Option<Vec<u8>>) {
     }
 }
 
-/// Sends bytes of that kind; the status is 200 or 404.
+/// Sends a response with this content type. The status is 200 or 404.
 pub fn send(request: Request, status: u16, kind: &str, bytes: &[u8]) {
     let status = if status == 200 { "200 OK" } else { "404 Not Found" };
-    // A page in a sandboxed frame has no origin, so its own scripts are to it those of another one.
+    // A sandboxed iframe has an opaque origin, so its own scripts are cross-origin requests.
     request.respond(status, &format!("Content-Type: {kind}\r\nAccess-Control-Allow-Origin: *\r\n"), bytes);
 }
 
-/// Where an address leads.
+/// The result of resolving a URL.
 #[derive(Debug, PartialEq)]
 enum Found {
     File(String, Vec<u8>),
@@ -128,7 +128,7 @@ fn look_up(url: &str, read: &dyn Fn(&str) -> Option<Vec<u8>>) -> Found {
     let page = format!("{path}{}index.html", if is_folder { "" } else { "/" });
     match read(&page) {
         Some(bytes) if is_folder => Found::File(page, bytes),
-        // From here the page's own relative addresses would start a folder too high.
+        // Without the trailing slash, the page's relative URLs would resolve one folder too high.
         Some(_) => Found::Moved(format!("/{path}/{query}")),
         None => Found::Nothing,
     }
@@ -166,7 +166,7 @@ mod tests {
         check("/a.css", file("a.css"));
         check("/cards/", file("cards/index.html"));
         check("/cards?x=/1", Found::Moved("/cards/?x=/1".to_owned()));
-        // Two slashes at the beginning would be the name of another host.
+        // A redirect that starts with two slashes would name another host.
         check("//cards", Found::Moved("/cards/".to_owned()));
         check("/nothing/", Found::Nothing);
         check("/../Cargo.toml", Found::Nothing);

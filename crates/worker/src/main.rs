@@ -1,5 +1,9 @@
-//! Runs the servers that readers write, in a thread of its own beside the page: whatever a program does, the page goes
-//! on. `xtask/tools/worker.js` calls it.
+//! The wasm module that runs users' scripts in a Web Worker, so that no script can block the page.
+//! `xtask/tools/worker.js` calls its exports.
+//!
+//! Only the protocol editor loads it. It contains the interpreter, the simulator and the checks. The single-file build
+//! cannot spawn a worker, so there `static/single.js` drives this module in slices on the main thread. Under `trunk
+//! serve`, the app itself does the same.
 
 use std::cell::RefCell;
 
@@ -10,16 +14,16 @@ thread_local! {
     static WORKSHOP: RefCell<Workshop> = RefCell::default();
 }
 
-/// There is nothing to do before somebody asks.
+/// The module only responds to calls from its script.
 fn main() {}
 
-/// Answers a question about a program.
+/// Handles a request about a script (see `faultline_script::rpc`).
 #[wasm_bindgen]
 pub fn ask(question: &str) -> String {
     WORKSHOP.with_borrow_mut(|workshop| workshop.ask_text(question))
 }
 
-/// Goes on with what takes longer.
+/// Advances the running search by one slice, and returns its progress or result.
 #[wasm_bindgen]
 pub fn go_on() -> String {
     WORKSHOP.with_borrow_mut(|workshop| workshop.go_on().to_text())

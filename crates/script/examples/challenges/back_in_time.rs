@@ -1,3 +1,5 @@
+//! Starter for the `back-in-time` challenge (linearizability).
+//!
 //! Ben sees Ana’s new value and calls Cleo. Cleo looks, and sees the old one. How can that be?
 //!
 //! Ana’s write was only half done when Ben saw it. Who could finish it before Ben gets his answer?
@@ -15,23 +17,23 @@ use crate::kit::{Copy, found, saved, written};
 #[derive(Clone)]
 pub struct Mine;
 
-/// So many servers have to reply, this one among them.
+/// The quorum size, including this server.
 const N_NEEDED: usize = 2;
 
 #[derive(Clone, Debug, Default)]
 pub struct Server {
     disk: BTreeMap<Word, Copy>,
-    /// In memory: what is going on, by request.
+    /// The pending requests. Volatile: lost in a crash.
     open: BTreeMap<OpId, Open>,
 }
 
-/// A request that waits for other servers.
+/// A request that is waiting for other servers.
 #[derive(Clone, Debug)]
 pub struct Open {
     request: Request,
-    /// What the servers had that have replied.
+    /// The copies that the servers have reported so far.
     replies: Vec<Option<Copy>>,
-    /// How many have stored what is written.
+    /// The number of servers that have stored the write.
     n_stored: usize,
 }
 
@@ -56,7 +58,7 @@ impl std::fmt::Display for Message {
 }
 
 impl Mine {
-    /// Enough servers have said what they have.
+    /// Continues a request once a quorum has reported its copies.
     fn on_found(&self, server: &mut Server, op: OpId, out: &mut Outbox<Self>) {
         let Some(open) = server.open.get_mut(&op) else { return };
         let newest = open.replies.iter().flatten().max_by_key(|copy| (copy.version, copy.write)).cloned();

@@ -1,3 +1,5 @@
+//! Starter for the `every-like-once` challenge (duplicate requests).
+//!
 //! Ana presses Like once. Her request arrives twice. How many likes are there?
 //!
 //! `request.op` is the same both times. Where must A keep it, if A can crash?
@@ -35,7 +37,7 @@ impl Protocol for Mine {
 
     fn on_timer(&self, _: &mut Server, (): (), _: &mut Outbox<Self>) {}
 
-    /// Everybody asks server A. The answer says what was there before.
+    /// All clients use server A. The response carries the previous value.
     fn on_request(&self, server: &mut Server, request: &Request, out: &mut Outbox<Self>) {
         let old = server.disk.get(&request.key).cloned();
         if let Command::Increment(by) = request.action {

@@ -1,4 +1,4 @@
-//! What all of the programs use: a copy of a value, and answers to people.
+//! Helpers shared by the starters: a versioned value, and responses to clients.
 
 use std::fmt;
 
@@ -7,28 +7,28 @@ use faultline_model::ids::{OpId, Word};
 use faultline_model::protocol::{Answer, Holding, Request};
 use faultline_model::version::VersionVector;
 
-/// A value that a server keeps.
+/// A server's stored copy of a value.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Copy {
     pub key: Word,
     pub value: Value,
-    /// The request that has written it. A later request has a greater one.
+    /// The request that wrote it. Later requests have larger ids.
     pub write: OpId,
     pub version: u32,
 }
 
 impl Copy {
-    /// What somebody has asked to write.
+    /// Creates the copy for a write request.
     pub fn new(request: &Request, value: &Value, version: u32) -> Copy {
         Copy { key: request.key, value: value.clone(), write: request.op, version }
     }
 
-    /// Whether it is newer than what a server has, if it has anything. Of two equal versions the later request wins.
+    /// Returns whether this copy is newer than `than`, or there is none. The later request wins a tie between versions.
     pub fn is_newer(&self, than: Option<&Copy>) -> bool {
         than.is_none_or(|old| (self.version, self.write) > (old.version, old.write))
     }
 
-    /// The same for the checks.
+    /// Converts the copy to the form that the checks read.
     pub fn holding(&self) -> Holding {
         let (key, value, write) = (self.key, self.value.clone(), self.write);
         Holding { key, value, write, about: format!("version {}", self.version), is_hint: false }
@@ -41,17 +41,17 @@ impl fmt::Display for Copy {
     }
 }
 
-/// The value that a request wants to write; none if it reads.
+/// Returns the value that a request writes, or `None` for a read.
 pub fn written(request: &Request) -> Option<&Value> {
     if let Command::Write(value) = &request.action { Some(value) } else { None }
 }
 
-/// "Saved".
+/// Builds the acknowledgement of a write.
 pub fn saved(op: OpId) -> Answer {
     Answer { op, outcome: Outcome::Done(Vec::new()), context: VersionVector::default() }
 }
 
-/// The value that a reader gets; nothing if there is none.
+/// Builds the response to a read, which is empty if there is no copy.
 pub fn found(op: OpId, copy: Option<&Copy>) -> Answer {
     let seen = copy.map(|copy| Seen { value: copy.value.clone(), write: copy.write });
     Answer { op, outcome: Outcome::Done(seen.into_iter().collect()), context: VersionVector::default() }

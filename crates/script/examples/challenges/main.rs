@@ -1,17 +1,17 @@
-//! The challenges of "Write it yourself", for those who write Rust.
+//! The challenges of "Write it yourself", in Rust.
 //!
-//! Each file beside this one is a protocol that works until something breaks. Change it until its test is content:
+//! Each file beside this one is a protocol that works until a fault occurs. Fix it until its test passes:
 //!
 //! ```sh
 //! cargo test --package faultline-script --example challenges wait_for_two
 //! ```
 //!
-//! The judge is that of the page: it tries short runs and thousands of random ones, and prints the run that breaks the
-//! promise. `cargo run --package faultline-script --example challenges` says how far you are.
+//! The checker is the same as on the web page. It tries all short runs and thousands of random ones, and prints a
+//! counterexample to the guarantee. `cargo run --package faultline-script --example challenges` shows your progress.
 
 mod kit;
 
-/// A module for each challenge, by its name in links with `_` for `-`.
+/// Declares a module and a test for each challenge. The module's name is the challenge's, with `_` for `-`.
 macro_rules! challenges {
     ($($module:ident)*) => {
         $(mod $module;)*
@@ -50,7 +50,7 @@ fn challenge(module: &str) -> &'static Challenge {
     named(&module.replace('_', "-")).expect("each file has the name of a challenge")
 }
 
-/// How far a protocol is.
+/// Checks a protocol and formats the result.
 fn standing(module: &str, servers: &impl Judged) -> String {
     let challenge = challenge(module);
     match challenge.judge(servers) {

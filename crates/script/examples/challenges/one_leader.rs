@@ -1,3 +1,5 @@
+//! Starter for the `one-leader` challenge (split brain).
+//!
 //! Server A leads. B hears nothing from A and takes over. Who tells A?
 //!
 //! Number the elections. What does a server say to a leader whose election is older?
@@ -18,7 +20,7 @@ pub struct Mine;
 #[derive(Clone, Debug, Default)]
 pub struct Server {
     disk: BTreeMap<Word, Copy>,
-    /// In memory.
+    /// Volatile: lost in a crash.
     leads: bool,
 }
 
@@ -67,7 +69,7 @@ impl Protocol for Mine {
     fn on_message(&self, server: &mut Server, from: u8, message: &Message, out: &mut Outbox<Self>) {
         match message {
             Message::VoteForMe => out.send(from, Message::Yes),
-            // With its own vote these are two of three.
+            // With its own vote, that is a majority of two out of three.
             Message::Yes if !server.leads => {
                 server.leads = true;
                 out.lead(1);

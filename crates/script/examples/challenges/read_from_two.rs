@@ -1,3 +1,5 @@
+//! Starter for the `read-from-two` challenge (stale reads).
+//!
 //! Two of three servers have Ana’s new value. Ben asks the third. What does he see?
 //!
 //! Any two of three servers include one that has the new value. How many should a read ask?
@@ -18,7 +20,7 @@ pub struct Mine;
 #[derive(Clone, Debug, Default)]
 pub struct Server {
     disk: BTreeMap<Word, Copy>,
-    /// In memory: the writes that wait for another server, each with who wants to hear of it.
+    /// The writes waiting for an acknowledgement, each with its client. Volatile: lost in a crash.
     waiting: BTreeMap<OpId, u8>,
 }
 

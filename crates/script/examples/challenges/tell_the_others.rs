@@ -1,3 +1,5 @@
+//! Starter for the `tell-the-others` challenge (convergence).
+//!
 //! Ana saves a value on server A. Ben asks server B. How does B know the value?
 //!
 //! This program sends one message to each server, and a message can get lost. Who would notice?
@@ -30,7 +32,7 @@ impl Protocol for Mine {
         Server::default()
     }
 
-    /// Begin something here that goes on: `out.background(Tick(20_000), ())` calls `on_timer` 20 ms later.
+    /// Start periodic work here: `out.background(Tick(20_000), ())` calls `on_timer` 20 ms later.
     fn on_start(&self, _: &mut Server, _: &mut Outbox<Self>) {}
 
     fn on_timer(&self, _: &mut Server, (): (), _: &mut Outbox<Self>) {}

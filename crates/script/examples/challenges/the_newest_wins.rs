@@ -1,3 +1,5 @@
+//! Starter for the `the-newest-wins` challenge (conflicting writes).
+//!
 //! Ana writes 1 on server A. Ben writes 2 on server B. Which value is left?
 //!
 //! These servers swap their values for ever. How could B see that its own value is the newer one?
@@ -16,7 +18,7 @@ use crate::kit::{Copy, found, saved, written};
 #[derive(Clone)]
 pub struct Mine;
 
-/// How often a server tells the others what it has.
+/// The interval at which a server sends its values to its peers.
 const EVERY: Tick = Tick(20_000);
 
 #[derive(Clone, Debug, Default)]

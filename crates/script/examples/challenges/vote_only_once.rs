@@ -1,3 +1,5 @@
+//! Starter for the `vote-only-once` challenge (crash recovery).
+//!
 //! B votes for A, crashes, and starts again. Then C asks B for its vote. What does B say?
 //!
 //! A crash takes one of the fields of `Server`. Which one must it leave?
@@ -18,11 +20,11 @@ pub struct Mine;
 #[derive(Clone, Debug, Default)]
 pub struct Server {
     disk: BTreeMap<Word, Copy>,
-    /// The newest election in which it has voted.
+    /// The latest term in which this server has voted.
     term: u16,
-    /// The election that it has won.
+    /// The term whose election it has won.
     leads: Option<u16>,
-    /// The writes that wait for another server, each with who wants to hear of it.
+    /// The writes waiting for an acknowledgement, each with its client.
     waiting: BTreeMap<OpId, u8>,
 }
 
@@ -67,7 +69,7 @@ impl Protocol for Mine {
 
     fn on_request(&self, server: &mut Server, request: &Request, out: &mut Outbox<Self>) {
         let (Some(term), Some(value)) = (server.leads, written(request)) else { return };
-        // A server that has voted in a later election does not lead any more.
+        // A server that has voted in a later term is no longer the leader.
         if term < server.term {
             return;
         }
@@ -96,7 +98,7 @@ impl Protocol for Mine {
                     out.answer(client, saved(*write));
                 }
             }
-            // Silence means no.
+            // A rejection needs no reply.
             Message::VoteForMe(_) | Message::Vote(_) | Message::Store(..) => {}
         }
     }

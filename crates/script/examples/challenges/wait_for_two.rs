@@ -1,3 +1,5 @@
+//! Starter for the `wait-for-two` challenge (durability).
+//!
 //! Ana hears "saved". Then server A burns down. Is her value safe?
 //!
 //! This program says "saved" too early. When may A say it?
@@ -21,7 +23,7 @@ pub struct Server {
 }
 
 impl Protocol for Mine {
-    /// To hear that a copy has arrived, servers need a second kind of message: make this an `enum`.
+    /// To acknowledge a copy, servers need a second kind of message: make this an `enum`.
     type Message = Copy;
     type Note = String;
     type Timer = ();

@@ -1,7 +1,7 @@
-//! The code of the labs: a folder here for each row of `content/labs.toml`.
+//! The lab registry. Each entry in `content/labs.toml` has a module here.
 //!
-//! The row also makes a lab a part of the program that is fetched by itself. Whoever needs only its name asks
-//! [`content`], and does not depend on any lab's code.
+//! The entry also makes the lab a lazily loaded chunk. Code that needs only a lab's metadata uses [`content`], and so
+//! depends on no lab's code.
 
 pub mod alarm;
 pub mod availability;
@@ -29,40 +29,41 @@ use crate::content;
 pub use crate::lab_kit::descriptor::{Exhibit, Knob, PictureQuery, Report};
 use crate::ui::lazy::Later;
 
-/// The panel of questions, in every lab.
+/// The predictions tab, which every lab has.
 pub const PREDICTIONS: Knob = ("predictions", crate::lab_kit::predictions::PREDICT_FIRST);
-/// The goals, in every lab.
+/// The challenges tab, which every lab has.
 pub const CHALLENGES: Knob = ("challenges", crate::lab_kit::challenges::CHALLENGES);
-/// What can be taken along, in every lab.
+/// The share tab, which every lab has.
 pub const TAKE: Knob = ("take", crate::lab_kit::share::TAKE);
-/// The timeline, in labs on the simulator.
+/// The timeline, in labs that use the simulator.
 pub const TIMELINE: Knob = ("timeline", crate::viz::strings::TIMELINE);
 
-/// What can be locked and hidden in one lab: for the pages for teachers, and in a file that frames fetch.
+/// The settings and elements that an embed of a lab can lock and hide. Used by the teachers' pages, and written to a
+/// file that embeds fetch.
 pub struct Knobs {
     pub lab: &'static str,
-    /// See [`Exhibit::keys`].
+    /// See [`LabDescriptor::lockable`].
     pub keys: &'static [Knob],
-    /// See [`Exhibit::parts`].
+    /// See [`LabDescriptor::hideable`].
     pub parts: &'static [Knob],
 }
 
-/// Code that is being fetched.
+/// A chunk being loaded.
 #[cfg(feature = "split")]
 pub type Fetched<T> = std::pin::Pin<Box<dyn Future<Output = Result<T, wasm_split_helpers::SplitLoaderError>>>>;
 
 macro_rules! labs {
     ($($lab:ident),* $(,)?) => {
-        /// What can be locked and hidden in each lab, in teaching order.
+        /// Each lab's embed options, in teaching order.
         pub static KNOBS: &[Knobs] = &[$(
             Knobs { lab: $lab::EXHIBIT.lab.id, keys: $lab::EXHIBIT.keys, parts: $lab::EXHIBIT.parts }
         ),*];
-        /// What draws a scenario of each lab on other pages, such as lessons: parts of the program by themselves.
+        /// Each lab's static view for other pages, such as lessons. Each is a chunk of its own.
         static PICTURES: &[(&str, &Later<PictureQuery>)] = &[$(($lab::EXHIBIT.lab.id, &$lab::PICTURE)),*];
-        /// Every lab with its code, in teaching order.
+        /// Every lab's descriptor, in teaching order.
         pub static EXHIBITS: &[Exhibit] = &[$($lab::EXHIBIT),*];
 
-        /// Fetches the interactive part of the lab of that id; each lab is cut off the program by itself.
+        /// Loads a lab's chunk and returns its interactive view.
         #[cfg(feature = "split")]
         pub fn fetch(id: &str) -> Fetched<fn() -> yew::Html> {
             $(
@@ -82,7 +83,7 @@ macro_rules! labs {
 content::with_labs!(labs);
 
 impl Knobs {
-    /// As the script of a frame reads them: lines of a kind, a name and a label.
+    /// Serialises the options for `frame.js`, as tab-separated lines of kind, name and label.
     pub fn to_text(&self) -> String {
         let line = |kind: &str, (name, label): &Knob| format!("{kind}\t{name}\t{label}\n");
         let keys = self.keys.iter().map(|key| line("key", key));
@@ -90,17 +91,17 @@ impl Knobs {
     }
 }
 
-/// What can be locked and hidden in the lab of that id.
+/// Returns a lab's embed options.
 pub fn knobs(id: &str) -> Option<&'static Knobs> {
     KNOBS.iter().find(|knobs| knobs.lab == id)
 }
 
-/// What draws a scenario of the lab of that id.
+/// Returns a lab's lazily loaded static view.
 pub fn picture(id: &str) -> Option<&'static Later<PictureQuery>> {
     PICTURES.iter().find(|(lab, _)| *lab == id).map(|(_, picture)| *picture)
 }
 
-/// The lab of that id with its code.
+/// Returns a lab's descriptor.
 pub fn exhibit(id: &str) -> Option<&'static Exhibit> {
     EXHIBITS.iter().find(|exhibit| exhibit.lab.id == id)
 }

@@ -1,4 +1,4 @@
-//! Goals that the page marks.
+//! Challenge conditions of the alerting lab.
 
 use faultline_model::alerting::Settings;
 use faultline_model::tick::Tick;
@@ -8,7 +8,7 @@ use super::strings;
 use crate::lab_kit::challenges::Condition;
 use crate::platform::query_values::{millionths, parse_percent};
 
-/// Marks one condition; none that this lab does not know.
+/// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, settings: &Settings, facts: &Facts) -> Option<Condition> {
     let number = || value.parse::<u64>().ok();
     let minutes = || number().map(|n| Tick(n * Tick::MINUTE.0));
@@ -47,7 +47,7 @@ mod tests {
     use crate::labs::alarm::settings::AlarmConfig;
     use crate::platform::query;
 
-    /// Whether a control of the page can give this value: one that is typed can give any.
+    /// Returns whether the user can enter `text` through `control`.
     fn is_offered(control: Control, text: &str) -> bool {
         match control {
             Control::Choice(choices) => choices.iter().any(|(word, _)| *word == text),
@@ -62,9 +62,9 @@ mod tests {
     fn every_challenge_is_solved_with_the_controls_of_the_page() {
         let table: &[(&str, &[(&str, &str)])] = &[
             ("alarm-let-her-sleep", &[("least", "3")]),
-            // The rule for six hours has a short window of half an hour.
+            // The six-hour rule has a short window of 30 minutes.
             ("alarm-quiet-after-ten-minutes", &[("short", "on"), ("six", "off")]),
-            // Another curve also brings another length, which is too short here.
+            // Choosing a curve also resets the run length, which would be too short here.
             ("alarm-under-the-radar", &[("errors", "10m 0.5%"), ("run", "5d")]),
         ];
         assert_eq!(table.len(), challenges_of(AlarmConfig::LAB).len());

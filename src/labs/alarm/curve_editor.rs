@@ -1,4 +1,4 @@
-//! The chart as paper: a pointer that is drawn across it changes the curve of errors. The same can be typed.
+//! Lets the user draw the error-rate curve by dragging across the chart. The curve can also be typed.
 
 use web_sys::Element;
 use yew::prelude::*;
@@ -7,7 +7,7 @@ use super::settings::AlarmConfig;
 use super::view_model::{Layout, drawn};
 use crate::lab_kit::session::Session;
 
-/// What lies over the chart and feels the pointer. A stroke is one step to undo.
+/// Renders the transparent overlay that captures pointer events. Each stroke is one undo step.
 pub fn canvas(session: &Session<AlarmConfig>, layout: &'static Layout) -> Html {
     let [left, right, top, bottom] = layout.chart;
     let draws = {

@@ -1,4 +1,4 @@
-//! How often there is a false alarm, by the size of the service.
+//! Table of false alerts per month by traffic volume, estimated by simulation.
 
 use faultline_model::alerting::{QuietMonths, Settings};
 use faultline_model::job::Job;
@@ -9,10 +9,10 @@ use crate::platform::jobs::{self, use_work};
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{hint, panel};
 
-/// The services that are compared, by their requests an hour.
+/// Traffic volumes to compare, in requests per hour.
 const LOADS: [u32; 4] = [10, 100, 1_000, 10_000];
 
-/// Months of each service.
+/// Job that simulates incident-free months at each of the [`LOADS`].
 struct Services {
     settings: Settings,
     found: Vec<Vec<u32>>,
@@ -27,7 +27,7 @@ impl Services {
 }
 
 impl Job for Services {
-    /// The calls of each month, for each service.
+    /// Pages per month, for each traffic volume.
     type Output = Vec<Vec<u32>>;
 
     fn advance(&mut self, units: u32) -> Option<Self::Output> {
@@ -47,14 +47,14 @@ impl Job for Services {
 #[derive(Properties, PartialEq)]
 pub struct QuietProps {
     pub settings: Settings,
-    /// The months are lived through once somebody looks.
+    /// Whether the tab is open. The simulation only runs if it is.
     pub is_open: bool,
 }
 
-/// The table.
+/// The table of false alerts.
 #[component]
 pub fn Quiet(QuietProps { settings, is_open }: &QuietProps) -> Html {
-    // Neither the curve nor the length of the run changes a month without trouble.
+    // Incident-free months do not depend on the error curve or the run length, so the key omits them.
     let key = Settings { curve: Vec::new(), per_hour: 0, end: Default::default(), ..settings.clone() };
     let work = use_work((key, *is_open), || is_open.then(|| Services::new(settings)));
     let line = |(per_hour, months): (u32, &Vec<u32>)| {

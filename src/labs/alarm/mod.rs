@@ -1,8 +1,9 @@
-//! The lab on alarms: some requests fail, and after a while somebody is woken, or should not have been.
+//! Alerting lab: SLOs, error budgets and multi-window burn-rate alerts. It shows how soon an alert pages the on-call
+//! engineer, how long it takes to reset, and how often it is a false positive.
 //!
-//! `settings` are what a link carries. `run` puts it to the model and says what matters of it. `picture` says what is
-//! drawn at a moment, `words` what it comes to, and `challenge` marks goals: all pure. The rest is Yew: the `drawing`,
-//! the `canvas` over its chart, the `view` of the page, and what is fetched later, `below` with the months of `quiet`.
+//! `settings` maps the configuration to the query string. `run` runs the model and extracts metrics, `view_model`
+//! computes what is drawn, `strings` holds the UI strings and `challenge` checks goals. These modules are pure. The
+//! rest is Yew: `view` (the page), `svg`, `curve_editor`, and the lazy-loaded `tabs` with `false_alerts`.
 
 mod challenge;
 mod curve_editor;
@@ -27,7 +28,7 @@ use settings::AlarmConfig;
 
 const LAB: Lab = content::rows::ALARM;
 
-/// The lab's code.
+/// The lab's descriptor.
 pub const EXHIBIT: Exhibit = Exhibit {
     lab: LAB,
     keys: &lockable::<_, { n_lockable(AlarmConfig::SETTINGS) }>(AlarmConfig::SETTINGS),
@@ -50,12 +51,12 @@ pub const EXHIBIT: Exhibit = Exhibit {
 
 later! { pub static PICTURE: PictureQuery = alarm_picture::alarm_still(still); }
 
-/// The picture of a scenario, to look at.
+/// Renders the static visualisation for a query.
 fn still(shown: &PictureQuery) -> Html {
     view::still_picture(&AlarmConfig::from_query(&shown.query).0, shown.room)
 }
 
-/// What can be hidden: the parts of the page by their class, each with its heading.
+/// Sections that an embed can hide, as (CSS class, heading).
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
     ("beside", timeline_page::SETTINGS),

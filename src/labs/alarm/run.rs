@@ -1,4 +1,4 @@
-//! What a run comes to: when somebody was called, for how long, and whether it was worth it.
+//! Runs the alerting model and derives its metrics: detection time, reset time, false alerts and budget spent.
 
 use std::rc::Rc;
 
@@ -15,34 +15,35 @@ thread_local! {
     static NEWEST: Newest<Settings, AlarmOutcome> = const { Newest::none() };
 }
 
-/// The run of these settings.
+/// Runs the model, or returns the cached result if the settings are unchanged.
 pub fn outcome(settings: &Settings) -> Rc<AlarmOutcome> {
     NEWEST.with(|newest| newest.of(settings, |settings| job::run(AlarmJob::new(settings))))
 }
 
-/// The calls of each of a hundred months without trouble.
+/// Returns the number of pages in each of 100 incident-free months.
 pub fn quiet_months(settings: &Settings) -> Vec<u32> {
     job::run(QuietMonths::new(settings))
 }
 
-/// What matters of a run.
+/// Summary metrics of a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Facts {
-    /// From when until when more requests fail than may.
+    /// Interval during which the error rate exceeds what the SLO allows.
     pub trouble: Option<[Tick; 2]>,
-    /// How long after its beginning somebody was called.
+    /// Time from the start of the incident to the first page.
     pub called_after: Option<Tick>,
-    /// How long the alarm rang on after its end; none if it was silent by then, or the trouble lasts.
+    /// Time for which the alert kept firing after the incident. `None` if it had already stopped or the incident never
+    /// ends.
     pub rang_on: Option<Tick>,
-    /// From when until when the alarm rang.
+    /// Intervals during which a paging alert fired.
     pub calls: Vec<[Tick; 2]>,
-    /// How many of the calls came without any trouble.
+    /// Number of pages that started outside the incident.
     pub n_for_nothing: usize,
-    /// How much of the errors that may happen in 30 days there were, in thousandths.
+    /// Share of the 30-day error budget that was spent, in thousandths.
     pub used_permille: u64,
 }
 
-/// What matters of a run.
+/// Computes the summary metrics of a run.
 pub fn facts(settings: &Settings, outcome: &AlarmOutcome) -> Facts {
     let (trouble, end) = (settings.trouble(), settings.end);
     let calls: Vec<[Tick; 2]> = outcome.calls().into_iter().map(|call| call.map(|at| at.min(end))).collect();
@@ -58,10 +59,11 @@ pub fn facts(settings: &Settings, outcome: &AlarmOutcome) -> Facts {
     Facts { trouble, called_after, rang_on, calls, n_for_nothing, used_permille }
 }
 
-/// How many moments of a run are drawn while it plays.
+/// Number of evenly spaced playback stops.
 const N_STOPS: u64 = 600;
 
-/// The run for the timeline: what happened, and moments in between, since something always goes on.
+/// Builds the playback index. It has a stop for each event, and evenly spaced stops because the state changes
+/// continuously.
 pub fn film(settings: &Settings, outcome: &AlarmOutcome) -> Rc<Film> {
     let end = settings.end;
     let mut stops: Vec<(Tick, String)> =

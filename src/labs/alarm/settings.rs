@@ -1,4 +1,4 @@
-//! What a run of the lab depends on, a row a setting.
+//! Settings of the alerting lab and their query-string encoding.
 
 use faultline_model::alerting::{Closed, Part, RULES, Settings};
 use faultline_model::tick::Tick;
@@ -12,9 +12,9 @@ use crate::lab_kit::setting::{
 use crate::platform::query::shortened;
 use crate::platform::query_values::{Choices, millionths, parse_percent, parse_span, parse_whole};
 
-/// Of a million requests, how many may fail, by the share that must succeed.
+/// Availability SLOs in per cent, each with its allowed error rate in parts per million.
 const OBJECTIVES: Choices<u32> = &[("99", 10_000), ("99.5", 5_000), ("99.9", 1_000), ("99.95", 500), ("99.99", 100)];
-/// How long a run may be.
+/// Available run lengths.
 pub const LENGTHS: Choices<Tick> = &[
     ("30m", Tick(30 * Tick::MINUTE.0)),
     ("2h", Tick(2 * Tick::HOUR.0)),
@@ -27,18 +27,17 @@ const LONGEST: Tick = LENGTHS[LENGTHS.len() - 1].1;
 const LOADS: &[u32] = &[10, 30, 100, 300, 1_000, 3_000, 10_000, 30_000, 100_000, 300_000, 1_000_000];
 const LOAD_MAX: u32 = 1_000_000;
 const HOUR_S: u32 = 3_600;
-/// The most parts of a curve.
+/// Maximum number of segments in an error curve.
 const PARTS_MAX: usize = 50;
 
-/// The lab's configuration.
 #[derive(Debug, Clone, PartialEq)]
 pub struct AlarmConfig {
     pub run: Settings,
-    /// Whether the requests were counted by the second: somebody has brought her own number.
+    /// Whether the load is in requests per second, which means that the user entered their own figure.
     pub is_by_second: bool,
-    /// Where the playhead stands at first; none for the end.
+    /// Initial playhead position. `None` means the end of the run.
     pub at: Option<Tick>,
-    /// The fingerprint of the run that whoever shared the link saw.
+    /// Fingerprint of the run at the time its URL was shared.
     pub trace: Option<String>,
 }
 
@@ -59,7 +58,7 @@ impl Default for AlarmConfig {
 }
 
 impl AlarmConfig {
-    /// Where the playhead stands at first.
+    /// Returns the initial playhead position.
     pub fn shown_at(&self) -> Tick {
         self.at.unwrap_or(self.run.end).min(self.run.end)
     }
@@ -85,7 +84,7 @@ const NUMBERS: Numbers<AlarmConfig> = Numbers {
     with: &["objective"],
 };
 
-/// Requests an hour, or a second: `100000`, `300/s`.
+/// Codec for the load, in requests per hour (`100000`) or per second (`300/s`).
 struct Load;
 
 impl Value<AlarmConfig> for Load {
@@ -134,15 +133,15 @@ impl Config for AlarmConfig {
     keeps_trace!(trace);
 }
 
-/// The time of the playhead.
+/// Lens for the playhead position.
 pub const AT: Place<AlarmConfig, Tick> =
     Place { get: AlarmConfig::shown_at, set: |of, at| of.at = Some(at).filter(|at| *at < of.run.end) };
 
 const LEAST: Place<AlarmConfig, u8> =
     Place { get: |of| of.run.n_failed_min as u8, set: |of, n| of.run.n_failed_min = n.into() };
 
-/// The curve of errors: times with the share that fails from then on. Another curve also has another length, in which
-/// one sees what comes of it.
+/// Codec for the error curve: a list of start times, each with an error rate. Setting the curve also picks a run length
+/// that is long enough to show its effect.
 struct Errors;
 
 impl Value<AlarmConfig> for Errors {
@@ -174,7 +173,7 @@ fn parse_curve(text: &str) -> Result<Vec<Part>, String> {
     parts.map(tidy).ok_or_else(|| format!("{example} `10m 100%; 20m 0%`, not `{}`", shortened(text)))
 }
 
-/// Without parts that change nothing.
+/// Removes segments that do not change the error rate.
 pub fn tidy(parts: Vec<Part>) -> Vec<Part> {
     let mut before = 0;
     let is_new = |part: &Part| std::mem::replace(&mut before, part.failing_ppm) != part.failing_ppm;
@@ -189,7 +188,7 @@ fn show_curve(curve: &[Part]) -> String {
     curve.iter().map(part).collect::<Vec<_>>().join("; ")
 }
 
-/// The shortest run that shows the first alarm, and what comes after the last change.
+/// Returns the shortest run length that shows the first alert and the aftermath of the last change in error rate.
 fn fitting(settings: &Settings) -> Tick {
     let settings = Settings { end: LONGEST, ..settings.clone() };
     let Some([from, _]) = settings.trouble() else { return LONGEST };

@@ -1,4 +1,4 @@
-//! All texts of the lab: labels, sentences about a moment, verdicts and the report.
+//! UI strings of the alerting lab: labels, descriptions, verdicts and the text report.
 
 use faultline_model::alerting::{AlarmOutcome, Closed, RULES as ALL, Rule, Settings};
 use faultline_model::maths::confidence::Mean;
@@ -16,7 +16,7 @@ use crate::viz::verdicts::{Standing, VerdictLine};
 pub const ERRORS: &str = "Requests that fail";
 pub const CURVE: &str = "Errors over time (or draw them into the chart)";
 pub const OTHER_CURVE: &str = "As drawn or written";
-/// Curves to choose from.
+/// Preset error curves, as (notation, label).
 pub const CURVES: &[(&str, &str)] = &[
     ("10m 100%", "All"),
     ("10m 10%", "One in ten"),
@@ -46,7 +46,7 @@ pub const BY_RULE: &str = "When each rule rings";
 pub const BY_RULE_HEAD: [&str; 3] = ["Rule", "Rang after", "Formula"];
 pub const BY_RULE_HINT: &str = "The formula is: long window × burn rate × allowed share / share of errors.";
 
-// In the picture.
+// Labels in the visualisation.
 pub const FAILING: &str = "Requests that fail";
 pub const MAY_FAIL: &str = "may fail";
 pub const JAR: &str = "May fail this month";
@@ -55,7 +55,7 @@ pub const BEN: &str = "Ben";
 pub const FAILS: &str = "It fails";
 pub const SOME_FAIL: &str = "Mostly fine";
 pub const WORKS: &str = "It works";
-/// What a rule does, and what the lines below the chart are called.
+/// Rule actions. They also label the bars below the chart.
 pub const RINGS: &str = "rings";
 pub const TICKET: &str = "ticket";
 
@@ -80,12 +80,12 @@ pub fn length(length: Tick) -> &'static str {
     }
 }
 
-/// A share that was set: `0.05 %`.
+/// Formats a configured rate as a percentage: `0.05 %`.
 pub fn share(ppm: u32) -> String {
     format!("{}\u{a0}%", percent(ppm))
 }
 
-/// A length of time to two digits or so: `52 s`, `8.6 min`, `3.6 h`.
+/// Formats a duration to about two significant digits: `52 s`, `8.6 min`, `3.6 h`.
 pub fn span(span: Tick) -> String {
     let (unit, name) = match span {
         Tick::ZERO => return "0".to_owned(),
@@ -109,7 +109,7 @@ fn window_name(window: Tick) -> &'static str {
     }
 }
 
-/// When the phone rings, for somebody who has brought her own number of requests.
+/// Describes the paging threshold for the user's own request rate.
 pub fn follows(settings: &Settings) -> Follows {
     let rules = ALL.iter().zip(settings.has_rule);
     let Some((rule, _)) = rules.into_iter().find(|(rule, has_it)| rule.is_page && *has_it) else {
@@ -121,7 +121,7 @@ pub fn follows(settings: &Settings) -> Follows {
     Follows { figure, is_bad: false, rest: pace(settings, rule) }
 }
 
-/// When a rule rings, by what is gone of a month's errors, and whether it does.
+/// Describes a rule's condition, in terms of budget spent, and its action.
 pub fn watch(rule: &Rule, has_short: bool, is_ringing: bool) -> [String; 2] {
     let when = format!("{}\u{a0}% gone in {}", gone_percent(rule), long_window(rule.long));
     let does = match (rule.is_page, is_ringing) {
@@ -135,7 +135,7 @@ pub fn watch(rule: &Rule, has_short: bool, is_ringing: bool) -> [String; 2] {
     }
 }
 
-/// The picture at a moment, in sentences.
+/// Describes the visualisation at time `at` for screen readers.
 pub fn moment(at: Tick, failing_ppm: u32, left_permille: u32, is_called: bool, watches: &[Watch]) -> String {
     let phone = if is_called { "Ana’s phone rings" } else { "Ana sleeps" };
     let left = left(left_permille);
@@ -150,17 +150,17 @@ pub fn moment(at: Tick, failing_ppm: u32, left_permille: u32, is_called: bool, w
     description
 }
 
-/// What is left of a month's errors.
+/// Formats the remaining error budget.
 pub fn left(permille: u32) -> String {
     format!("{}\u{a0}%", permille.div_ceil(10))
 }
 
-/// What the jar holds when it is full.
+/// Formats the monthly error budget as a number of requests.
 pub fn budget(settings: &Settings) -> String {
     format!("{} requests", grouped(settings.budget_millionths() / 1_000_000))
 }
 
-/// What is said of the calls in the chart, beside the first one.
+/// Returns the chart label for the first page.
 pub fn call(facts: &Facts) -> String {
     match (facts.n_for_nothing, facts.called_after) {
         (0, after) => format!("rings after {}", span(after.unwrap_or_default())),
@@ -175,7 +175,7 @@ pub fn fails(ppm: u32) -> String {
     format!("{} of the requests fail from now on", share(ppm))
 }
 
-/// A rule by its long window.
+/// Names a rule by its long window and burn rate.
 fn rule_name(rule: &Rule) -> String {
     let whole = if rule.rate_tenths.is_multiple_of(10) { 0 } else { 1 };
     let rate = fixed(f64::from(rule.rate_tenths) / 10.0, whole);
@@ -193,12 +193,12 @@ pub fn ends(rule: &Rule) -> String {
 
 // --- Verdicts and the report
 
-/// An alarm that comes before so much of the budget of 30 days is gone has come in time. In thousandths.
+/// Share of the 30-day error budget, in thousandths, that may be spent without a page.
 const USED_MAX: u64 = 100;
-/// An alarm that ends so soon after the errors has ended with them.
+/// Longest acceptable reset time.
 const RINGS_ON_MAX: Tick = Tick(30 * Tick::MINUTE.0);
 
-/// What the alarms promised, broken promises first.
+/// Returns a verdict for each alerting guarantee, violations first.
 pub fn verdicts(facts: &Facts) -> Vec<VerdictLine> {
     let line = |name: &str, standing: Standing, sentence: String, show_at: Option<Tick>| VerdictLine {
         name: name.to_owned(),
@@ -249,7 +249,7 @@ fn rang_on(facts: &Facts) -> String {
     facts.rang_on.map_or_else(|| "not at all".to_owned(), span)
 }
 
-/// The results of a run: a name, and what it came to.
+/// Returns the rows of the results table as (name, value).
 pub fn results(settings: &Settings, facts: &Facts) -> Vec<[String; 2]> {
     let woken = match (facts.trouble, facts.called_after) {
         (None, _) => "there is no trouble".to_owned(),
@@ -266,12 +266,12 @@ pub fn results(settings: &Settings, facts: &Facts) -> Vec<[String; 2]> {
     all.map(|(name, result)| [name.to_owned(), result]).into()
 }
 
-/// The rule cannot ring.
+/// Shown when the rule can never fire.
 const NEVER: &str = "never";
-/// The run ended before the rule rang, which might ring later.
+/// Shown when the run ended before the rule fired.
 const NOT_YET: &str = "not within the run";
 
-/// For each rule that there is: its name, when it rang, and when it should by the formula.
+/// Returns a row for each enabled rule: its name, its simulated detection time and its closed-form detection time.
 pub fn by_rule(settings: &Settings, outcome: &AlarmOutcome, facts: &Facts) -> Vec<[String; 3]> {
     let after = |rings: &[[Tick; 2]]| {
         let [from, _] = facts.trouble?;
@@ -294,17 +294,17 @@ pub fn by_rule(settings: &Settings, outcome: &AlarmOutcome, facts: &Facts) -> Ve
         .collect()
 }
 
-/// The outcome as lines of text; what evidence is held against.
+/// Formats the outcome as plain text. Evidence in the content files is checked against this report.
 pub fn report(settings: &Settings, outcome: &AlarmOutcome, facts: &Facts, quiet: &[u32]) -> String {
     let results = results(settings, facts).into_iter().map(|[name, result]| format!("{name}: {result}"));
     let rules = by_rule(settings, outcome, facts);
     let rules = rules.into_iter().map(|[rule, after, formula]| format!("{rule}: {after} (formula: {formula})"));
     let quiet = format!("{QUIET_CALLS}: {} (formula: {})", calls(quiet), calls_closed(settings));
-    // Authors write plain spaces.
+    // Content files use ordinary spaces.
     results.chain(rules).chain([quiet]).collect::<Vec<_>>().join("\n").replace('\u{a0}', " ")
 }
 
-// --- Months without trouble
+// --- False alerts
 
 pub const QUIET: &str = "False alarms";
 pub const QUIET_HINT: &str = "A hundred months in which half as many requests fail as may. So every call is a false alarm. The number is a mean with its 95 % interval.";
@@ -317,7 +317,7 @@ pub const QUIET_WORK: crate::platform::jobs::Words = crate::platform::jobs::Word
     go_on: "Go on",
 };
 
-/// The mean number of calls a month. If there was none at all, the rate may still be 3 in so many months.
+/// Formats the mean number of pages per month. With no pages at all, gives the upper bound 3/n (the rule of three).
 pub fn calls(months: &[u32]) -> String {
     match Mean::of(months.iter().map(|n| f64::from(*n))) {
         Some(mean) if mean.value > 0.0 => format!("{} ± {}", fixed(mean.value, 1), fixed(mean.half, 1)),
@@ -325,7 +325,7 @@ pub fn calls(months: &[u32]) -> String {
     }
 }
 
-/// Where a single failure is enough, each one calls.
+/// Formats the closed-form number of pages per month. There is one only if a single failed request is enough to page.
 pub fn calls_closed(settings: &Settings) -> String {
     let suffices = |(nth, rule): (usize, &Rule)| {
         let asked = u64::from(settings.per_hour) * (rule.long.0 / Tick::HOUR.0);
@@ -345,7 +345,7 @@ pub const SLOW: &str = "Would the response time have rung?";
 pub const SLOW_HINT: &str = "Suppose those requests do not fail, but take 2 s instead of 10 ms. An alarm on the mean or the median may see nothing. A high percentile does.";
 pub const SLOW_HEAD: [&str; 2] = ["Response time at the worst moment", "Result"];
 
-/// What of the response times is measured, if so many of a million requests take 2 s, and the others 10 ms.
+/// Returns the mean and percentiles of latency when `slow_ppm` of a million requests take 2 s and the rest take 10 ms.
 pub fn response_times(slow_ppm: u32) -> Vec<[String; 2]> {
     let mean_ms = 10.0 + 1_990.0 * f64::from(slow_ppm) / 1e6;
     let at = |name: &str, above_ppm: u32| {
@@ -360,7 +360,7 @@ pub fn response_times(slow_ppm: u32) -> Vec<[String; 2]> {
     ]
 }
 
-// --- The rules for Prometheus
+// --- Prometheus rule export
 
 pub const EXPORT: &str = "Prometheus";
 pub const EXPORT_HINT: &str = "The three alarms that the Site Reliability Workbook advises, as a rule file for Prometheus. Replace the metric http_requests_total and the label code by those of your service. Prometheus looks at the rules once a minute by default, so an alarm may come a minute later than here.";
@@ -368,7 +368,7 @@ pub const SAVE: &str = "Save the rules";
 pub const ONLY_CHOSEN: &str = "Only the alarms that this run has";
 const NO_RULE: &str = "Choose an alarm in the settings.";
 
-// --- What the conditions of challenges ask
+// --- Challenge conditions
 
 pub fn goal_woken(max: &str, now: Option<Tick>) -> String {
     let now = now.map_or_else(|| "nobody is woken".to_owned(), |after| format!("after {}", span(after)));

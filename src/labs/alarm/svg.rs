@@ -1,5 +1,5 @@
-//! The picture of a run as SVG: Ana and her phone, a month's errors as a jar that runs empty, and the errors as far as
-//! the playhead has come.
+//! SVG rendering of an alerting run: the on-call engineer (Ana) and her phone, the error budget as a draining jar, and
+//! the error rate up to the playhead.
 
 use std::rc::Rc;
 
@@ -15,11 +15,11 @@ use crate::viz::playback::Playhead;
 use crate::viz::playback::reveal::{MARGIN, reached};
 use crate::viz::primitives::text;
 
-/// A phone, and what is seen of it while it rings.
+/// SVG paths of the phone and of the sound waves shown while it rings.
 const PHONE: &str = "M-11-22H11V22H-11ZM-4 15H4";
 const WAVES: &str = "M-19-12Q-24 0-19 12M-27-17Q-34 0-27 17M19-12Q24 0 19 12M27-17Q34 0 27 17";
 
-/// What is drawn of a run, wherever its playhead is.
+/// Renderer for one run. Holds everything that does not depend on the playhead.
 pub struct Drawing {
     settings: Settings,
     outcome: Rc<AlarmOutcome>,
@@ -34,7 +34,7 @@ impl Drawing {
         Drawing { settings: settings.clone(), outcome: outcome.clone(), layout, curves }
     }
 
-    /// The picture at a moment. A playhead moves it on; `over` makes what lies over the chart.
+    /// Renders the run at time `at`. `playhead` animates the chart, and `overlay` renders on top of it.
     pub fn at(&self, at: Tick, playhead: Option<&Playhead>, over: impl FnOnce(&'static Layout) -> Html) -> Html {
         let Layout { width, height, is_tall, .. } = *self.layout;
         let moment = moment(&self.settings, &self.outcome, at);
@@ -63,7 +63,7 @@ impl Drawing {
         }
     }
 
-    /// The errors that may happen in a month, of which some are gone.
+    /// Renders the error budget as a jar.
     fn jar(&self, moment: &Moment) -> Html {
         let Layout { jar: [x, y, width, height], is_tall, .. } = *self.layout;
         let size = if is_tall { 14 } else { 17 };
@@ -83,7 +83,7 @@ impl Drawing {
         }
     }
 
-    /// A rule: when it rings, and whether it does.
+    /// Renders a rule's condition and whether it is firing.
     fn watch(&self, nth: i32, watch: &Watch) -> Html {
         let Layout { rules: [x, y], pitch, is_tall, .. } = *self.layout;
         let (size, y) = (if is_tall { 14 } else { 17 }, y + pitch * nth);
@@ -118,7 +118,7 @@ impl Drawing {
         let Curves { errors, levels, times, allowed_y, .. } = &self.curves;
         let size = if is_tall { 13 } else { 16 };
         let ticket = if self.curves.tickets.is_empty() { "" } else { strings::TICKET };
-        // The lines below the chart belong to it.
+        // Extend the revealed area to include the bars below the chart.
         let frame = [left, right, top, bottom + BELOW[1] - MARGIN];
         let [lines, now] = reached(playhead, [at, self.settings.end], frame, self.lines());
         let level = |(label, y): &(String, i32)| {
@@ -146,7 +146,7 @@ impl Drawing {
         }
     }
 
-    /// What is said of the first call, once it has come: beside its line, where there is more room.
+    /// Labels the first page once the playhead has passed it, on whichever side of its marker has more space.
     fn call(&self, at: Tick, size: i32) -> Html {
         let Layout { chart: [_, right, top, bottom], .. } = *self.layout;
         let Some((_, x, label)) = self.curves.call.as_ref().filter(|(from, ..)| *from <= at) else {
@@ -156,7 +156,7 @@ impl Drawing {
         text(class, [beside, (top + bottom) / 2 + 18], size, label.clone())
     }
 
-    /// What is seen once the playhead has come there.
+    /// Renders the paths that the playhead reveals.
     fn lines(&self) -> Html {
         let Curves { area, calls, tickets, begins, .. } = &self.curves;
         html! {

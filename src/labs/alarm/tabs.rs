@@ -1,4 +1,4 @@
-//! What is fetched once the picture stands: the verdicts, and all that the lab offers below.
+//! Lazy-loaded chunk of the alerting lab: the verdicts and the tabs below the visualisation.
 
 use std::rc::Rc;
 
@@ -23,7 +23,7 @@ use crate::viz::verdicts::folded_verdicts;
 
 const QUIET_DRAWER: &str = "drawer-quiet";
 
-/// A run with the settings that it is the run of.
+/// A run together with the session that produced it.
 #[derive(Clone)]
 pub struct AlarmRun {
     pub session: Session<AlarmConfig>,
@@ -31,10 +31,10 @@ pub struct AlarmRun {
     pub facts: Rc<Facts>,
 }
 
-/// What the parts below and beside the picture are made from.
+/// Props of the lazy-loaded views.
 pub type AlarmVisit = FilmVisit<AlarmRun>;
 
-/// What the alarms promised, in a line that unfolds.
+/// Renders the collapsible verdict summary.
 pub fn promises(of: &AlarmVisit) -> Html {
     of.still(|of| folded_verdicts(&strings::verdicts(&of.run.facts), &of.stage.playhead))
 }
@@ -57,7 +57,6 @@ static PANELS: Panels<AlarmVisit> = Panels {
     },
 };
 
-/// All that the lab offers.
 pub fn drawers(of: &AlarmVisit) -> Html {
     of.drawers(&PANELS)
 }
@@ -102,8 +101,8 @@ struct RuleFileProps {
     settings: Settings,
 }
 
-/// The rules as a file, to read and to save. A step of the story may be about one alarm alone, but at work all of them
-/// are needed.
+/// Shows the Prometheus rule file and lets the user download it. It includes all rules by default: a story step may
+/// enable only one, but a production service needs them all.
 #[component]
 fn RuleFile(RuleFileProps { settings }: &RuleFileProps) -> Html {
     let is_only_chosen = use_state(|| false);
@@ -111,7 +110,7 @@ fn RuleFile(RuleFileProps { settings }: &RuleFileProps) -> Html {
     let rules = prometheus_rules::rules(if *is_only_chosen { settings } else { &all });
     let on_save = {
         let rules = rules.clone();
-        // Where the browser refuses, the text can still be copied from the page.
+        // If the browser blocks the download, the user can still copy the text from the page.
         Callback::from(move |_| drop(browser::save_file(prometheus_rules::FILE, prometheus_rules::TYPE, &rules)))
     };
     let onchange = {

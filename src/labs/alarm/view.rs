@@ -1,4 +1,4 @@
-//! The lab's page: the run over time, the story and what is chosen most beside it, everything else below.
+//! Page component of the alerting lab: the timeline, with the story and main controls beside it and the tabs below.
 
 use std::rc::Rc;
 
@@ -24,7 +24,7 @@ static PLAN: Plan<AlarmConfig> =
 later! { static PROMISES: AlarmVisit = alarm_below::alarm_promises(tabs::promises); }
 later! { static DRAWERS: AlarmVisit = alarm_below::alarm_drawers(tabs::drawers); }
 
-/// A run, ready to be shown.
+/// A run with everything derived from it for rendering.
 struct DrawnAlarm {
     outcome: Rc<AlarmOutcome>,
     facts: Rc<Facts>,
@@ -32,7 +32,7 @@ struct DrawnAlarm {
     drawing: Drawing,
 }
 
-/// The lab.
+/// The lab's root component.
 #[component]
 pub fn AlarmLab() -> Html {
     let (session, room) = (use_session::<AlarmConfig>(), use_room());
@@ -59,7 +59,7 @@ pub fn AlarmLab() -> Html {
     stage.view(&visit.run.session, &PLAN, parts)
 }
 
-/// The picture of a scenario, to look at.
+/// Renders the static visualisation for a configuration.
 pub fn still_picture(config: &AlarmConfig, room: Room) -> Html {
     let outcome = outcome(&config.run);
     let facts = facts(&config.run, &outcome);

@@ -1,5 +1,4 @@
-//! What is drawn of a run: how many of a month's errors are left at a moment, whether Ana sleeps, and the errors over
-//! time. Pure.
+//! Pure view model of the alerting lab: the error budget and alert states at an instant, and the error-rate chart.
 
 use faultline_model::alerting::{AlarmOutcome, Part, RULES, Rule, Settings};
 use faultline_model::tick::Tick;
@@ -11,17 +10,17 @@ use crate::viz::avatar::Mood;
 use crate::viz::chart::axis::log2;
 use crate::viz::playback::reveal::x_of;
 
-/// Where things stand, for a wide page and for a phone. Lengths are units of the drawing.
+/// Positions of the visualisation's elements, in SVG units. There is one layout for wide viewports and one for phones.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Layout {
     pub width: i32,
     pub height: i32,
-    /// The jar of errors that may happen in a month: left, top, width and height.
+    /// The error-budget jar: left, top, width and height.
     pub jar: [i32; 4],
-    /// Where the first rule is told, and how far apart the rules are.
+    /// Position of the first rule's label. `pitch` is the vertical distance between rules.
     pub rules: [i32; 2],
     pub pitch: i32,
-    /// Ben, who asks, and what he is told.
+    /// Position of the client, Ben. `answer_at` is the position of his speech bubble.
     pub ben: [i32; 2],
     pub answer_at: [i32; 2],
     /// The chart: left, right, top, bottom.
@@ -53,34 +52,34 @@ pub const TALL: Layout = Layout {
     is_tall: true,
 };
 
-/// So far below the chart a line says when the phone rings, and another one when there is a ticket.
+/// Vertical offsets below the chart of the bars for pages and for tickets.
 pub const BELOW: [i32; 2] = [9, 25];
 
-/// What a rule does.
+/// State of one alert rule.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Watch {
     pub is_ringing: bool,
-    /// When it rings, and whether it does.
+    /// The rule's condition and its action.
     pub says: [String; 2],
 }
 
-/// A moment of a run.
+/// State of a run at one instant.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Moment {
-    /// What is left of the errors that may happen in a month, in thousandths.
+    /// Remaining monthly error budget, in thousandths.
     pub left_permille: u32,
-    /// One for each rule that there is.
+    /// Status of each enabled rule.
     pub watches: Vec<Watch>,
-    /// How Ben's request went, and how Ana feels.
+    /// Ben's expression and the result of his request. `mood` is Ana's expression.
     pub answer: (Mood, &'static str),
     pub mood: Mood,
-    /// What Ana says.
+    /// The two lines of Ana's speech bubble.
     pub says: [&'static str; 2],
-    /// All of it in sentences.
+    /// Text alternative for screen readers.
     pub description: String,
 }
 
-/// The run at a moment.
+/// Computes the state of the run at time `at`.
 pub fn moment(settings: &Settings, outcome: &AlarmOutcome, at: Tick) -> Moment {
     let is_on = |spans: &[[Tick; 2]]| spans.iter().any(|[from, until]| (*from..*until).contains(&at));
     let watch = |(nth, rule): (usize, &Rule)| {
@@ -109,38 +108,39 @@ pub fn moment(settings: &Settings, outcome: &AlarmOutcome, at: Tick) -> Moment {
     Moment { description, left_permille, watches, answer, mood, says }
 }
 
-/// From so many failures in a million on, a request is expected to fail.
+/// Error rate, in parts per million, from which Ben's request is shown as failing.
 const MOST: u32 = 500_000;
 
-/// The run over time.
+/// Precomputed paths and labels of the error-rate chart.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Curves {
-    /// Paths: the share that fails as a line and as an area, and when the phone rings and a ticket is open.
+    /// SVG path of the error rate. The next three are its filled area and the bars for pages and for tickets.
     pub errors: String,
     pub area: String,
     pub calls: String,
     pub tickets: String,
-    /// Shares with their heights, and times with their places.
+    /// Y-axis ticks as (label, y). `times` has the x-axis ticks as (label, x).
     pub levels: Vec<(String, i32)>,
     pub times: Vec<(String, i32)>,
-    /// The height of what may fail.
+    /// Y coordinate of the error rate that the SLO allows.
     pub allowed_y: i32,
-    /// Where each call begins, as a path; and the time and the place of the first, with what is said of them.
+    /// SVG path with a vertical marker at the start of each page.
     pub begins: String,
+    /// Time, x coordinate and label of the first page.
     pub call: Option<(Tick, i32, String)>,
 }
 
-/// The least share that the chart shows, in millionths; four powers of ten.
+/// Lowest error rate on the chart, in parts per million. The axis spans four decades.
 const LEAST_PPM: u32 = 100;
 
-/// The height of a share. Each power of ten is as high as the next.
+/// Maps an error rate to its y coordinate on the logarithmic axis.
 pub fn y_of(ppm: u32, layout: &Layout) -> i32 {
     let [.., top, bottom] = layout.chart;
     let powers = log2(f64::from(ppm.max(LEAST_PPM)) / f64::from(LEAST_PPM)) / log2(10.0);
     bottom - (f64::from(bottom - top) * powers / 4.0) as i32
 }
 
-/// The chart of a run.
+/// Computes the chart of a run.
 pub fn curves(settings: &Settings, outcome: &AlarmOutcome, facts: &Facts, layout: &Layout) -> Curves {
     let [left, right, top, bottom] = layout.chart;
     let x = |at: Tick| x_of(at.min(settings.end), settings.end, [left, right]);
@@ -169,12 +169,12 @@ pub fn curves(settings: &Settings, outcome: &AlarmOutcome, facts: &Facts, layout
     }
 }
 
-/// Into so many parts a run is divided for those who draw.
+/// Number of time columns that drawing snaps to.
 const N_COLUMNS: u64 = 24;
-/// The shares that can be drawn, in millionths.
+/// Error rates that drawing snaps to, in parts per million.
 const SHARES: [u32; 12] = [0, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000, 200_000, 1_000_000];
 
-/// The curve of errors after a pointer was at a place of the chart, as parts of its width and height.
+/// Returns the error curve after the user draws at a point, given as fractions of the chart's width and height.
 pub fn drawn(settings: &Settings, layout: &Layout, [across, down]: [f64; 2]) -> Vec<Part> {
     let [.., top, bottom] = layout.chart;
     let y = top + (f64::from(bottom - top) * down) as i32;
@@ -190,7 +190,7 @@ pub fn drawn(settings: &Settings, layout: &Layout, [across, down]: [f64; 2]) -> 
     tidy(curve)
 }
 
-/// The times that are named, where there is room: the ends, the trouble, the first call.
+/// Returns time-axis ticks for both ends of the run and of the incident, skipping any that would overlap.
 fn times(settings: &Settings, facts: &Facts, layout: &Layout) -> Vec<(String, i32)> {
     let [left, right, ..] = layout.chart;
     let mut times: Vec<(String, i32)> = Vec::new();
@@ -241,7 +241,7 @@ mod tests {
     fn a_pointer_draws_a_part_of_the_curve() {
         let mut settings = AlarmConfig::default().run;
         let mut draw = |across, down| settings.curve = drawn(&settings, &WIDE, [across, down]);
-        // The upper edge is everything, the lower one nothing, and halfway between is one in a hundred.
+        // The top edge is 100 %, the bottom edge is 0 %, and the middle is 1 %.
         draw(0.01, 0.5);
         draw(0.99, 1.0);
         let minutes = |part: &Part| (part.from.0 / Tick::SECOND.0, part.failing_ppm);

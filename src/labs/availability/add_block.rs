@@ -1,4 +1,4 @@
-//! Parts are added by pressing: a plus wherever one can stand in line, and then what it is.
+//! Adding blocks: a plus button at each position in the series, followed by a choice of component.
 
 use faultline_model::block_diagram::{Block, BlockPath, Diagram, Edit, Name, Part};
 use yew::prelude::*;
@@ -9,17 +9,17 @@ use super::view_model::{BoxVm, Direction, PictureVm};
 use crate::platform::query_values::ours;
 use crate::ui::widgets::button;
 
-/// How far before or behind a part its plus stands: in the middle of the wire to its neighbour.
+/// Distance of a plus button from its block, which puts it in the middle of the wire.
 const AWAY: i32 = 14;
 
-/// Where a part is to come.
+/// Where to insert a new block.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Spot {
     Before(BlockPath),
     After(BlockPath),
 }
 
-/// What a part can be: its name in the notation, and on the button.
+/// The components on offer: the name in the notation, and the button label.
 const KINDS: [(&str, &str); 7] = [
     ("load_balancer", "Load balancer"),
     ("web_server", "Web server"),
@@ -30,13 +30,13 @@ const KINDS: [(&str, &str); 7] = [
     ("part", "Something else"),
 ];
 
-/// A part that nobody has described yet, as good as most.
+/// Creates a component with a fresh name and a typical availability.
 pub fn new_part(diagram: &Diagram, stem: &str) -> Part {
     let stem: Name = ours(stem);
     Part::New(diagram.fresh_name(&stem), ours("99.9%"))
 }
 
-/// The spots along the whole system, each with its place in the picture.
+/// Returns the insertion points along the top-level series, with their positions.
 fn spots(diagram: &Diagram, vm: &PictureVm, direction: Direction) -> Vec<(Spot, [i32; 2])> {
     let level = if matches!(diagram.root(), Block::Series(_)) { 2 } else { 1 };
     let chain: Vec<&BoxVm> = vm.blocks.iter().filter(|block| block.level == level).collect();
@@ -53,7 +53,7 @@ fn spots(diagram: &Diagram, vm: &PictureVm, direction: Direction) -> Vec<(Spot, 
     first.into_iter().chain(chain.iter().map(|block| (Spot::After(block.path.clone()), after(block)))).collect()
 }
 
-/// A plus at each spot.
+/// Renders a plus button at each insertion point.
 pub fn pluses(diagram: &Diagram, vm: &PictureVm, direction: Direction, on_add: &Callback<Spot>) -> Html {
     let plus = |(at, (spot, [x, y])): (usize, (Spot, [i32; 2]))| {
         let name = strings::add_here(diagram, &spot);
@@ -82,7 +82,7 @@ pub fn pluses(diagram: &Diagram, vm: &PictureVm, direction: Direction, on_add: &
     html! { <g>{ for spots(diagram, vm, direction).into_iter().enumerate().map(plus) }</g> }
 }
 
-/// What comes at a spot. `on_close` hears that nothing does.
+/// Renders the choice of component to insert. `on_close` cancels.
 pub fn kinds(bench: &Bench, spot: &Spot, on_close: Callback<MouseEvent>) -> Html {
     let kind = |(stem, name): (&'static str, &'static str)| {
         let part = new_part(&bench.session.config.diagram, stem);

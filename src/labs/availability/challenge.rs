@@ -1,4 +1,4 @@
-//! Goals that the page marks: reach an availability with limited parts.
+//! Challenge conditions of the availability lab: reach an availability with limited components.
 
 use faultline_model::block_diagram::Spec;
 use faultline_model::decimal::Decimal;
@@ -9,7 +9,7 @@ use super::settings::AvailabilityConfig;
 use super::strings;
 use crate::lab_kit::challenges::Condition;
 
-/// Marks one condition.
+/// Evaluates one condition.
 pub fn condition(name: &str, value: &str, config: &AvailabilityConfig, run: &AvailabilityRun) -> Option<Condition> {
     let limit = || value.parse::<Decimal>().ok();
     let chance = || Some(Chance::of(&Spec::percent(limit()?).ok()?));
@@ -39,7 +39,7 @@ pub fn condition(name: &str, value: &str, config: &AvailabilityConfig, run: &Ava
     Some(Condition { words, is_met })
 }
 
-/// Whether the system goes down with all components whose names begin so; there must be some.
+/// Returns whether there are components with this name prefix, and the system is down when all of them are.
 fn is_needed(stem: &str, config: &AvailabilityConfig) -> bool {
     let structure = config.diagram.structure();
     let is_up: Vec<bool> =
@@ -47,7 +47,7 @@ fn is_needed(stem: &str, config: &AvailabilityConfig) -> bool {
     is_up.contains(&false) && !structure.is_up(&is_up)
 }
 
-/// Whether `beta` is at least `least`, both exact.
+/// Compares two decimals exactly.
 fn is_at_least(beta: Decimal, least: Decimal) -> bool {
     u128::from(beta.digits()) * least.unit() >= u128::from(least.digits()) * beta.unit()
 }

@@ -1,4 +1,4 @@
-//! What the lab's parts share: the configuration and its session, the selected block, and the ways to change them.
+//! State shared by the availability lab's components: the session, the selected block and the edit callbacks.
 
 use faultline_model::block_diagram::{BlockPath, Edit};
 use yew::prelude::*;
@@ -7,15 +7,15 @@ use super::settings::AvailabilityConfig;
 use super::view_model::Direction;
 use crate::lab_kit::session::Session;
 
-/// What the lab's parts share.
+/// State shared by the editor's components.
 #[derive(Clone, PartialEq)]
 pub struct Bench {
     pub session: Session<AvailabilityConfig>,
     pub selection: BlockPath,
-    /// How the page is wide: decides how pictures are laid out.
+    /// The layout direction, which depends on the viewport's width.
     pub direction: Direction,
     pub on_select: Callback<BlockPath>,
-    /// Changes the diagram and selects what the edit says; tells why it cannot be.
+    /// Applies an edit and updates the selection, or shows why the edit is invalid.
     pub on_edit: Callback<Edit>,
 }
 

@@ -1,7 +1,6 @@
-//! The block diagram: drawn as SVG, selected and edited by pointer and by keyboard.
+//! The interactive block diagram, drawn as SVG and editable by pointer and keyboard.
 //!
-//! For a screen reader it is a tree (ARIA's tree pattern): one tab stop, arrow keys inside, every block with its name,
-//! level and place.
+//! It follows the ARIA tree pattern: one tab stop, arrow keys inside, and a name, level and position for every block.
 
 use faultline_model::block_diagram::{BlockPath, Diagram, Edit, Toward};
 use yew::prelude::*;
@@ -17,24 +16,24 @@ pub struct DiagramPictureProps {
     pub diagram: Diagram,
     pub direction: Direction,
     pub selection: BlockPath,
-    /// Whether somebody has selected it.
+    /// Whether the user made the selection, as opposed to the default.
     pub is_chosen: bool,
-    /// The result, in two lines.
+    /// The result label's two lines.
     pub outcome: [String; 2],
-    /// The components to mark as the first to improve.
+    /// The components to mark as most worth improving.
     pub weakest: Vec<String>,
     pub on_select: Callback<BlockPath>,
     pub on_edit: Callback<Edit>,
-    /// Where somebody wants to add a part; none while the story is told.
+    /// Called with the insertion point that the user picks; `None` during the story.
     pub on_add: Option<Callback<Spot>>,
 }
 
-/// The diagram to edit.
+/// The editable diagram.
 #[component]
 pub fn DiagramPicture(props: &DiagramPictureProps) -> Html {
     let vm = picture(&props.diagram, props.direction);
     let tree = use_node_ref();
-    // The focus follows the selection only where the diagram has the focus already.
+    // Focus follows the selection only if the diagram already has it.
     {
         let tree = tree.clone();
         use_effect_with((props.selection.clone(), props.diagram.clone()), move |_| {
@@ -106,17 +105,17 @@ pub fn DiagramPicture(props: &DiagramPictureProps) -> Html {
     }
 }
 
-/// What tells a block from the others.
+/// Returns a block's unique key.
 pub fn key(path: &BlockPath) -> String {
     path.0.iter().map(|step| format!(".{step}")).collect()
 }
 
-/// Whether there is so little to draw that it is drawn larger.
+/// Returns whether the diagram is small enough to be scaled up.
 fn is_small(vm: &PictureVm) -> bool {
     vm.width < 450 && vm.height < 300
 }
 
-/// Whether the picture keeps its size and scrolls, instead of shrinking until nobody can read it.
+/// Returns whether the diagram should scroll rather than shrink to an illegible size.
 fn is_wide(vm: &PictureVm, direction: Direction) -> bool {
     match direction {
         Direction::Across => vm.width > 1_100,
@@ -124,7 +123,7 @@ fn is_wide(vm: &PictureVm, direction: Direction) -> bool {
     }
 }
 
-/// The path through the blocks, with its two ends.
+/// Renders the wires and the two terminals.
 pub fn wires(vm: &PictureVm) -> Html {
     html! {
         <g class="wires" aria-hidden="true">
@@ -136,7 +135,7 @@ pub fn wires(vm: &PictureVm) -> Html {
     }
 }
 
-/// What is seen of a block.
+/// Renders a block's box and labels.
 pub fn face(block: &BoxVm, diagram: &Diagram, weakest: &[String]) -> Html {
     let (x, y, width, height) = (block.x, block.y, block.width, block.height);
     let rect = |class: &'static str, shift: i32| {
@@ -146,7 +145,7 @@ pub fn face(block: &BoxVm, diagram: &Diagram, weakest: &[String]) -> Html {
         }
     };
     let text = |class: &'static str, x: i32, y: i32, text: String| {
-        // The space keeps the words of a block apart where they are read as one text.
+        // The space separates a block's texts when they are read as one string.
         html! { <>{ " " }<text {class} x={x.to_string()} y={y.to_string()}>{ text }</text></> }
     };
     let middle = x + width / 2;
@@ -191,7 +190,7 @@ fn shorten(text: &str, chars_max: usize) -> String {
     }
 }
 
-/// What a key asks for.
+/// The effect of a key press.
 #[derive(Debug, Clone, PartialEq)]
 enum Act {
     Select(BlockPath),
@@ -199,7 +198,7 @@ enum Act {
     None,
 }
 
-/// The arrows go to the next part as the picture shows it, Escape out of a group and Enter into it.
+/// Maps a key to a command. Arrows move to the nearest component on screen, Escape leaves a group and Enter enters it.
 fn key_act(blocks: &[BoxVm], selection: &BlockPath, key: &str, is_alt: bool) -> Act {
     let here = blocks.iter().find(|block| block.path == *selection);
     let inside = || blocks.iter().find(|block| is_part(block) && block.path.0.starts_with(&selection.0));
@@ -225,7 +224,7 @@ fn is_part(block: &BoxVm) -> bool {
     matches!(block.face, Face::Component(_))
 }
 
-/// The nearest part in the direction of an arrow key. One that stands far to the side is none.
+/// Returns the nearest component in an arrow key's direction, ignoring those far to the side.
 fn next<'a>(blocks: &'a [BoxVm], here: &BoxVm, key: &str) -> Option<&'a BoxVm> {
     let middle = |block: &BoxVm| (block.x + block.width / 2, block.y + block.height / 2);
     let (x, y) = middle(here);

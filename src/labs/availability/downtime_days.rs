@@ -1,5 +1,4 @@
-//! The result as the days of a year: so much of them is red as the system is down. What the last change has won back
-//! stands there dashed.
+//! Shows the expected downtime as red days in a calendar year. The days that the last edit saved are dashed.
 
 use faultline_model::maths::probability::Chance;
 use faultline_model::tick::{Period, Tick};
@@ -9,20 +8,21 @@ use super::strings;
 use super::view_model::Direction;
 use crate::viz::chart::heatmap::MONTHS;
 
-/// From one day to the next, and the side of a day's square.
+/// Distance between days, and the side of a day's square.
 const STEP: i32 = 14;
 const SIDE: i32 = 11;
-/// Above the weeks, and left of the months, for the months' names.
+/// Space for the month names: above the weeks, or left of the months.
 const TOP: i32 = 20;
 const LEFT: i32 = 36;
 const WEEK: i32 = 7;
 const N_DAYS: i32 = 365;
-/// How many days each month has, and how wide the longest is.
+/// The length of each month in days, and the maximum.
 const LENGTHS: [i32; 12] = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
 const LONGEST: i32 = 31;
 const DAY: u64 = 86_400_000_000;
 
-/// The days of a year with a column for each week, or on a phone with a row for each month.
+/// Renders the year with one column per week, or on a phone one row per month. `before` is the availability before the
+/// last edit.
 pub fn days(system: Chance, before: Chance, direction: Direction) -> Html {
     let is_tall = direction == Direction::Down;
     let (width, height) = match is_tall {
@@ -41,7 +41,7 @@ pub fn days(system: Chance, before: Chance, direction: Direction) -> Html {
         <figure class={classes!("days", is_tall.then_some("tall"))}>
             <figcaption>{ strings::AS_DAYS }</figcaption>
             <svg viewBox={format!("-1 0 {width} {height}")} aria-hidden="true">
-                // On a phone only every other row has room for a name.
+                // On a phone only every other row has space for a name.
                 { for MONTHS.into_iter().enumerate().step_by(1 + usize::from(is_tall)).map(month) }
                 <path class="day" d={whole} />
                 <path class="saved" d={saved} />
@@ -51,11 +51,11 @@ pub fn days(system: Chance, before: Chance, direction: Direction) -> Html {
     }
 }
 
-/// All days, what is down of them, and the days that were down before and are not any more.
+/// Returns three paths: the ordinary days, the downtime, and the days saved since `before`.
 fn squares([down, before]: [Tick; 2], is_tall: bool) -> [String; 3] {
     let [mut whole, mut red, mut saved] = [const { String::new() }; 3];
     for nth in 0..N_DAYS {
-        // Spread over the year; 365 and 149 have no divisor in common, so each day comes once.
+        // Scatter the days over the year. 365 and 149 are coprime, so each day occurs once.
         let [x, y] = place((nth * 149 + 24) % N_DAYS, is_tall);
         let from = nth as u64 * DAY;
         let lost = down.0.saturating_sub(from).min(DAY);
@@ -66,7 +66,7 @@ fn squares([down, before]: [Tick; 2], is_tall: bool) -> [String; 3] {
             whole += &square;
         }
         if lost > 0 {
-            // An outage of seconds is still seen.
+            // Keep even an outage of seconds visible.
             let part = (lost * SIDE as u64 / DAY).max(2) as i32;
             red += &format!("M{x} {}h{SIDE}v{part}h-{SIDE}z", y + SIDE - part);
         }
@@ -74,7 +74,7 @@ fn squares([down, before]: [Tick; 2], is_tall: bool) -> [String; 3] {
     [whole, red, saved]
 }
 
-/// Where a day stands, counted from 0.
+/// Returns the position of a day, counted from 0.
 fn place(day: i32, is_tall: bool) -> [i32; 2] {
     if !is_tall {
         return [day / WEEK * STEP, TOP + day % WEEK * STEP];

@@ -1,4 +1,4 @@
-//! Editing the diagram: the toolbar, the line of text, and the fields of the selected block.
+//! The diagram editor: the toolbar, the text notation field and the fields of the selected block.
 
 use std::rc::Rc;
 
@@ -15,7 +15,7 @@ use crate::lab_kit::controls::session_tools;
 use crate::ui::text_field::{Given, Read, TextField, sentence};
 use crate::ui::widgets::{button, hint, nothing, select, tool};
 
-/// What can be done with the selected block.
+/// Renders the edit buttons for the selected block.
 pub fn toolbar(bench: &Bench) -> Html {
     let diagram = &bench.session.config.diagram;
     let path = bench.selection.clone();
@@ -48,7 +48,7 @@ pub fn toolbar(bench: &Bench) -> Html {
     }
 }
 
-/// The diagram as a line of text. A wrong text keeps the last good diagram and points at the character.
+/// Renders the diagram's text notation. Invalid text keeps the last valid diagram and highlights the error's position.
 pub fn notation_field(bench: &Bench) -> Html {
     let read: Read = Rc::new(|text| match text.parse::<Diagram>() {
         Ok(diagram) => Ok(diagram.to_string()),
@@ -69,7 +69,7 @@ pub fn notation_field(bench: &Bench) -> Html {
     }
 }
 
-/// The place in the text, marked, and what would be right there.
+/// Renders an excerpt with the error highlighted, and the error message.
 fn pointer(text: &str, fault: &NotationError) -> Html {
     const AROUND: usize = 24;
     let chars: Vec<char> = text.chars().collect();
@@ -89,7 +89,7 @@ fn pointer(text: &str, fault: &NotationError) -> Html {
     }
 }
 
-/// The fields of the selected block.
+/// Renders the fields of the selected block.
 pub fn block_editor(bench: &Bench) -> Html {
     let diagram = &bench.session.config.diagram;
     let Some(block) = diagram.block(&bench.selection) else { return html! { <section hidden=true></section> } };
@@ -108,7 +108,7 @@ pub fn block_editor(bench: &Bench) -> Html {
     }
 }
 
-/// What the drawing cannot know: each answer changes it.
+/// Renders the redundancy prompts. Each answer edits the diagram.
 pub fn questions(bench: &Bench) -> Html {
     let question = |(at, ask): (usize, Ask)| {
         let options =
@@ -132,7 +132,7 @@ pub fn questions(bench: &Bench) -> Html {
     }
 }
 
-/// How many of how many are needed.
+/// Renders the k and n fields of a k-of-n group.
 fn counts(bench: &Bench, k: u8, n: usize, has_replicas: bool) -> Html {
     let path = bench.selection.clone();
     let n = u8::try_from(n).unwrap_or(u8::MAX);
@@ -172,14 +172,14 @@ fn number_field(
             }
         })
     };
-    // With each key and not when the field is left: a rendering in between would put the old number back.
+    // Update on input rather than on blur, because a render in between would restore the old number.
     let oninput = Callback::from(move |event: InputEvent| {
         let field: HtmlInputElement = event.target_unchecked_into();
         if let Some(number) = read(&field) {
             on_edit.emit(edit(number));
         }
     });
-    // The wheel scrolls the page, also with the pointer over the field.
+    // Let the wheel scroll the page instead of changing the number.
     let onwheel = Callback::from(|event: WheelEvent| {
         let field: HtmlInputElement = event.target_unchecked_into();
         let _ = field.blur();
@@ -192,7 +192,7 @@ fn number_field(
     }
 }
 
-/// A component's name, its value in one of four ways, and whether it is the same as another one.
+/// Renders a component's name, its availability in one of four input modes, and the choice to alias another component.
 fn component_fields(bench: &Bench, name: &Name) -> Html {
     let diagram = &bench.session.config.diagram;
     let Some(spec) = diagram.spec(name) else { return html! { <p></p> } };
@@ -228,7 +228,7 @@ fn name_field(bench: &Bench, name: &Name) -> Html {
     let rename = {
         let (diagram, from) = (bench.session.config.diagram.clone(), name.clone());
         move |text: &str| -> Result<Edit, String> {
-            // Names are words of the notation, and people write "load balancer".
+            // Names in the notation have no spaces, but users type "load balancer".
             let name = text.split_whitespace().collect::<Vec<_>>().join("_");
             let to = name.parse::<Name>().map_err(|error| error.to_string())?;
             let edit = Edit::Rename { from: from.clone(), to };
@@ -250,7 +250,7 @@ fn name_field(bench: &Bench, name: &Name) -> Html {
     }
 }
 
-/// The value, as in the notation; a wrong one is named and the last good one stays.
+/// Renders the availability field. Invalid input shows an error and keeps the last valid value.
 fn value_field(bench: &Bench, name: &Name, spec: &Spec) -> Html {
     let read: Read = Rc::new(|text| text.parse::<Spec>().map(|spec| spec.to_string()).map_err(sentence));
     let on_give = {
@@ -270,7 +270,7 @@ fn value_field(bench: &Bench, name: &Name, spec: &Spec) -> Html {
     }
 }
 
-/// Puts another component in this place: the way to say that one thing stands twice.
+/// Renders the drop-down that replaces this block with an existing component, so that one component appears twice.
 fn same_component(bench: &Bench, diagram: &Diagram, name: &Name) -> Html {
     let others: Vec<Name> = diagram.names().into_iter().filter(|other| other != name).collect();
     if others.is_empty() {

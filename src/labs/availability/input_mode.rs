@@ -1,4 +1,4 @@
-//! The four ways to say how available a component is, and the same value in another of them.
+//! The four ways to enter a component's availability, and conversion between them.
 
 use faultline_model::block_diagram::Spec;
 use faultline_model::maths::mtbf;
@@ -7,7 +7,7 @@ use faultline_model::tick::{Period, Tick};
 
 use crate::ui::format::fixed;
 
-/// In which way a component's value is said.
+/// The form in which a component's availability is entered.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Way {
     Percent,
@@ -19,7 +19,7 @@ pub enum Way {
 impl Way {
     pub const ALL: [Way; 4] = [Way::Percent, Way::Nines, Way::Down, Way::Mtbf];
 
-    /// The way in which a value is said.
+    /// Returns the mode in which `spec` is written.
     pub fn of(spec: &Spec) -> Way {
         match spec {
             Spec::Percent { .. } => Way::Percent,
@@ -29,7 +29,7 @@ impl Way {
         }
     }
 
-    /// A name for lists.
+    /// Returns the option value for the drop-down.
     pub fn id(self) -> &'static str {
         match self {
             Way::Percent => "percent",
@@ -39,7 +39,7 @@ impl Way {
         }
     }
 
-    /// The same value said in this way, as text, to the precision that people use.
+    /// Formats `spec` in this mode, rounded to a precision that a user would type.
     pub fn say(self, spec: &Spec, default_mttr: Tick) -> String {
         let chance = Chance::of(spec);
         let mttr = spec.mttr().unwrap_or(default_mttr);
@@ -56,7 +56,7 @@ impl Way {
     }
 }
 
-/// To a millisecond below a minute, to a second above: nobody types microseconds.
+/// Rounds to a millisecond below one minute, and to a second above.
 fn rounded(tick: Tick) -> Tick {
     let unit = if tick < Tick::MINUTE { Tick::MILLISECOND } else { Tick::SECOND };
     Tick((tick.0 + unit.0 / 2) / unit.0 * unit.0).max(Tick::MILLISECOND)

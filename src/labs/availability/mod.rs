@@ -1,10 +1,11 @@
-//! The availability lab: a block diagram, and how available it is.
+//! The availability lab: an editor for a reliability block diagram, which computes the system's availability.
 //!
-//! `settings` are what a link carries. `run` puts it to the model: the exact result, the simulated years. `picture`
-//! says where the blocks stand and `words` what the outcome is, both pure; the rest is Yew, around the `bench` that its
-//! parts share: the `diagram` that is edited, the `editor` of one block, what is
-//! `adding` to it, what the page `asks` about it, the `results`, the `panels`. The `outcome`
-//! stands where the path ends, and the `days` of a year repeat it. Lessons show the diagram `still`.
+//! `settings` maps the URL to a configuration, and `run` evaluates it exactly and by simulation. `view_model` lays out
+//! the blocks and `strings` describes the result; both are pure.
+//!
+//! The Yew components share a `context`: the `diagram`, the block `editor`, `add_block`, `redundancy_prompts`,
+//! `results` and `panels`. `result_label` shows the result at the end of the diagram, and `downtime_days` as days of a
+//! year. Lessons use `static_view`.
 
 mod add_block;
 mod challenge;
@@ -38,7 +39,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::AVAILABILITY;
 
-/// The lab's code.
+/// The lab's descriptor.
 pub const EXHIBIT: Exhibit = Exhibit {
     lab: LAB,
     keys: &lockable::<_, { n_lockable(AvailabilityConfig::SETTINGS) }>(AvailabilityConfig::SETTINGS),
@@ -56,13 +57,13 @@ pub const EXHIBIT: Exhibit = Exhibit {
 
 later! { pub static PICTURE: PictureQuery = availability_picture::availability_still(still); }
 
-/// The picture of a scenario, to look at.
+/// Renders a scenario without interaction.
 fn still(shown: &PictureQuery) -> Html {
     let direction = if shown.room.is_narrow { Direction::Down } else { Direction::Across };
     static_view::still_picture(&AvailabilityConfig::from_query(&shown.query).0, direction)
 }
 
-/// What can be hidden: the parts of the page by their class, each with its heading.
+/// The sections that an embedding page can hide: CSS class and heading.
 const PARTS: &[Knob] = &[
     ("toolbar", strings::TOOLBAR_LABEL),
     ("block-editor", strings::SELECTED),

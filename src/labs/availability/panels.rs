@@ -1,4 +1,4 @@
-//! The panels below the picture: what to improve, replicas, rhythm, and the table of nines.
+//! The tab panels: component importance, replicas needed, reliability versus availability, and the table of nines.
 
 use faultline_model::block_diagram::Name;
 use faultline_model::maths::availability::{ComponentResult, Evaluation, replicas_for_target};
@@ -17,7 +17,7 @@ use crate::ui::slider::{Slider, slider};
 use crate::ui::table::{Row, head, row, table, text};
 use crate::ui::widgets::{hint, nothing, panel, paragraph, select, status};
 
-/// Which component to improve first, and what a common cause takes away.
+/// Renders the components ranked by potential gain, and the common-cause slider.
 pub fn improve(bench: &Bench, run: &AvailabilityRun) -> Html {
     let Ok(exact) = &run.exact else { return nothing() };
     let ranks = 1..=exact.components.len();
@@ -37,7 +37,7 @@ pub fn improve(bench: &Bench, run: &AvailabilityRun) -> Html {
     )
 }
 
-/// The common cause, and to how much of the diagram it applies.
+/// Renders the β slider and the number of groups that it applies to.
 fn beta_field(bench: &Bench, exact: &Evaluation) -> Html {
     let beta = bench.session.config.beta;
     let on_slide = {
@@ -58,7 +58,7 @@ fn beta_field(bench: &Bench, exact: &Evaluation) -> Html {
     }
 }
 
-/// How many replicas of one component reach the target, and where no number does.
+/// Renders how many replicas of a component reach the target, or why no number does.
 pub fn replicas(bench: &Bench) -> Html {
     let config = &bench.session.config;
     let names = config.diagram.names();
@@ -101,7 +101,7 @@ fn replicas_fields(bench: &Bench, name: &Name, names: Vec<Name>) -> Html {
     }
 }
 
-/// Reliable against available: the same availability as many short outages or as one long one.
+/// Renders reliability versus availability: the same downtime as many short outages or a few long ones.
 pub fn rhythms(run: &AvailabilityRun) -> Html {
     let Ok(exact) = &run.exact else { return nothing() };
     let system = exact.system;
@@ -125,7 +125,7 @@ pub fn rhythms(run: &AvailabilityRun) -> Html {
     )
 }
 
-/// The table of nines, with the system's place in it and the cell that the notes have wrong.
+/// Renders the table of nines, marking this system's row and the cell that is often misprinted.
 pub fn nines(run: &AvailabilityRun) -> Html {
     let system = run.exact.as_ref().ok().map(|exact| exact.system);
     let nines = |n: u32| {

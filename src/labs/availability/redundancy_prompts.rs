@@ -1,27 +1,28 @@
-//! What a drawing cannot know. Parts that stand side by side replace each other only if one of them can do all the
-//! work, and a cache is seldom a spare for its database. So the page asks, and each answer is a change of the diagram.
-//! Pure.
+//! Questions about whether parallel blocks are really redundant. Pure.
+//!
+//! A diagram cannot show this: blocks replace each other only if one can carry the whole load, and a cache is rarely a
+//! spare for its database. So the page asks, and each answer edits the diagram.
 
 use faultline_model::block_diagram::{Block, BlockPath, Diagram, Edit, Name};
 
 use super::strings;
 
-/// Groups of more members have a field for the number.
+/// Larger groups get no prompt, and are edited with the number field.
 const MEMBERS_MAX: usize = 8;
 
-/// A question about a group.
+/// A question about how many members of a group must work.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Ask {
     pub path: BlockPath,
     pub question: String,
-    /// Why the answer may be another one than the drawing says; empty if it may not.
+    /// Why the diagram is probably wrong here; empty if there is no such reason.
     pub doubt: &'static str,
-    /// How many members must work, and how many there are.
+    /// The group's k and n.
     pub needed: u8,
     pub n: u8,
 }
 
-/// What parts of a system do, as far as their names say it.
+/// A component's role, guessed from its name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Kind {
     Cache,
@@ -30,7 +31,7 @@ enum Kind {
     Other,
 }
 
-/// How names begin or end that say what a part is.
+/// Name prefixes and suffixes that identify each role.
 const KINDS: [(Kind, &[&str]); 3] = [
     (Kind::Cache, &["cache", "redis", "memcached", "varnish", "cdn"]),
     (
@@ -50,7 +51,7 @@ impl Kind {
     }
 }
 
-/// All questions about a diagram, in reading order.
+/// Returns all prompts for a diagram, in reading order.
 pub fn asks(diagram: &Diagram) -> Vec<Ask> {
     diagram.blocks().into_iter().filter_map(|at| ask(at.path, at.block)).collect()
 }
@@ -65,7 +66,7 @@ fn ask(path: BlockPath, block: &Block) -> Option<Ask> {
     (n <= MEMBERS_MAX).then_some(Ask { path, question, doubt, needed, n: n as u8 })
 }
 
-/// The question about members that stand side by side, and what speaks against the drawing.
+/// Returns the question for a parallel group, and a warning if its members have different roles.
 fn about(members: &[Block]) -> (String, &'static str) {
     let names: Vec<Name> = members.iter().map(first).collect();
     let find = |kind: Kind| names.iter().find(|name| Kind::of(name) == kind);
@@ -76,7 +77,7 @@ fn about(members: &[Block]) -> (String, &'static str) {
     }
 }
 
-/// The first component of a block, which names it.
+/// Returns the first component of a block, which is used as its name.
 fn first(block: &Block) -> Name {
     match block {
         Block::Component(name) => name.clone(),
@@ -85,7 +86,7 @@ fn first(block: &Block) -> Name {
 }
 
 impl Ask {
-    /// The change of the diagram if so many of the members must work.
+    /// Returns the edit for the answer that `needed` members must work.
     pub fn answer(&self, needed: u8) -> Edit {
         Edit::SetK { path: self.path.clone(), k: needed }
     }

@@ -1,4 +1,4 @@
-//! The result where the path of a diagram ends, in large letters; and Ana, whose order takes the path.
+//! The result in large type at the end of the diagram, and Ana, whose order enters at its start.
 
 use faultline_model::maths::probability::Chance;
 use yew::prelude::*;
@@ -7,37 +7,37 @@ use super::strings;
 use super::view_model::{Direction, PictureVm};
 use crate::viz::avatar::{Mood, Speaker, person, says};
 
-/// The width of a letter, in percent of its height.
+/// Width of a character, in percent of the font size.
 const LETTER: i32 = 52;
-/// Room for so many letters in each line, so that a picture keeps its size while a setting changes the result.
+/// Characters reserved for each line, so that the diagram keeps its size when the result changes.
 const LETTERS_MIN: [usize; 2] = [9, 22];
-/// Between the end of the path and the result, with room for what adds a part there.
+/// Gap between the diagram's end and the result, which leaves space for the plus button.
 const GAP: i32 = 26;
-/// The room that Ana needs before the path, and the least size of a picture with her: it stays the same while a story
-/// adds parts.
+/// Space for Ana before the diagram, in each direction.
 const ANA: [i32; 2] = [122, 68];
+/// Minimum size of a diagram with Ana, so that it stays constant while the story adds blocks.
 const WITH_ANA_MIN: [[i32; 2]; 2] = [[800, 190], [300, 330]];
 
-/// The result's two lines, and the room that the picture needs with them.
+/// The position of the result's two lines, and the view box that includes them.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Placed {
     /// Left, top, width and height.
     pub view: [i32; 4],
-    /// The sizes of the letters.
+    /// Font sizes of the two lines.
     sizes: [i32; 2],
-    /// Where the lines begin, or their middle if the diagram runs downwards.
+    /// The lines' left edge, or their centre in a vertical diagram.
     x: i32,
-    /// Their baselines.
+    /// The lines' baselines.
     y: [i32; 2],
 }
 
-/// What is said of a system. A diagram that is too large for the formula has no result, and is drawn without one.
+/// Returns the result's two lines. They are empty if the diagram is too large to evaluate.
 pub fn lines(system: Option<Chance>) -> [String; 2] {
     system.map(|system| [strings::percent(system), strings::down_a_year(system)]).unwrap_or_default()
 }
 
-/// Puts the result beside the end of the path, or below it. A page shrinks a large picture to its own width, so the
-/// letters grow with the picture.
+/// Places the result next to or below the diagram's end. The page scales a large diagram down, so the font size grows
+/// with the diagram.
 pub fn place(vm: &PictureVm, direction: Direction, lines: &[String; 2]) -> Placed {
     let sizes = match direction {
         Direction::Across => [(vm.width / 18).max(42), (vm.width / 36).max(20)],
@@ -51,7 +51,7 @@ pub fn place(vm: &PictureVm, direction: Direction, lines: &[String; 2]) -> Place
             let height = vm.height.max(2 * (sizes[0] + sizes[1]));
             let x = end_x + GAP;
             let top = (vm.height - height) / 2;
-            // The two lines together stand beside the middle of the path's end.
+            // Centre the two lines vertically on the diagram's end.
             let first = end_y + (sizes[0] - sizes[1]) / 4;
             Placed { view: [0, top, x + room, height], sizes, x, y: [first, first + sizes[1] * 5 / 4] }
         }
@@ -65,7 +65,7 @@ pub fn place(vm: &PictureVm, direction: Direction, lines: &[String; 2]) -> Place
     }
 }
 
-/// The same with room for Ana before the path.
+/// Like [`label_layout`], with space for Ana before the diagram.
 pub fn place_with_ana(vm: &PictureVm, direction: Direction, lines: &[String; 2]) -> Placed {
     let mut placed = place(vm, direction, lines);
     let [left, top, width, height] = &mut placed.view;
@@ -90,7 +90,7 @@ pub fn place_with_ana(vm: &PictureVm, direction: Direction, lines: &[String; 2])
     placed
 }
 
-/// The result.
+/// Renders the result.
 pub fn drawn(placed: &Placed, direction: Direction, lines: &[String; 2]) -> Html {
     let Placed { sizes, x, y, .. } = placed;
     let class = if direction == Direction::Down { "outcome below" } else { "outcome" };
@@ -104,7 +104,7 @@ pub fn drawn(placed: &Placed, direction: Direction, lines: &[String; 2]) -> Html
     html! { <g {class}>{ line(0, "up") }{ " " }{ line(1, "down") }</g> }
 }
 
-/// Ana where the path begins.
+/// Renders Ana at the start of the diagram.
 pub fn ana(vm: &PictureVm, direction: Direction) -> Html {
     let (x, y) = vm.ends[0];
     let order = || [AttrValue::from(strings::ORDER), AttrValue::default()];
@@ -132,7 +132,7 @@ mod tests {
     use super::super::view_model::picture;
     use super::*;
 
-    /// The widths of the pages' pictures: the text column with its margin, and a phone.
+    /// The page widths available to a diagram: the text column with its margin, and a phone.
     const ROOMS: [(Direction, i32); 2] = [(Direction::Across, 900), (Direction::Down, 330)];
     const LEGIBLE: i32 = 12;
 

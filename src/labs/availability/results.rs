@@ -1,4 +1,4 @@
-//! What the diagram comes to: the availability, its downtime, the target.
+//! The results panel: availability, downtime per period, and whether the target is met.
 
 use std::rc::Rc;
 
@@ -12,7 +12,7 @@ use super::strings;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{changing, fault, hint, panel};
 
-/// The result.
+/// Renders the results panel.
 pub fn results(config: &AvailabilityConfig, run: &Rc<AvailabilityRun>) -> Html {
     let result = match &run.exact {
         Ok(exact) => headline(config, exact),

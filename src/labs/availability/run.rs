@@ -1,4 +1,4 @@
-//! The run of a configuration: everything on the page is read from it.
+//! Evaluates a configuration. Everything on the page is derived from the result.
 
 use faultline_model::block_diagram::Diagram;
 use faultline_model::maths::availability::{CommonCause, EvaluateError, Evaluation, evaluate};
@@ -6,7 +6,7 @@ use faultline_model::maths::outages::{Settings, SimulateError, Simulation, simul
 
 use super::settings::AvailabilityConfig;
 
-/// The outcome of a configuration.
+/// The exact and the simulated result of a configuration.
 #[derive(Debug, Clone, PartialEq)]
 pub struct AvailabilityRun {
     pub exact: Result<Evaluation, EvaluateError>,
@@ -14,7 +14,7 @@ pub struct AvailabilityRun {
 }
 
 impl AvailabilityRun {
-    /// Computes the closed form and the simulated years.
+    /// Computes the exact result and simulates the years.
     pub fn of(config: &AvailabilityConfig) -> AvailabilityRun {
         let common_cause = common_cause(config);
         let settings = Settings { default_mttr: config.mttr, common_cause, ..Settings::new(config.seed) };
@@ -24,18 +24,18 @@ impl AvailabilityRun {
         }
     }
 
-    /// A short name of the simulated trace; a dash where there is none.
+    /// Returns the fingerprint of the simulation, or `-` if there is none.
     pub fn fingerprint(&self) -> String {
         self.simulated.as_ref().map_or_else(|_| "-".to_owned(), Simulation::fingerprint_text)
     }
 }
 
-/// The common cause of a configuration.
+/// Returns the configuration's common-cause model.
 pub fn common_cause(config: &AvailabilityConfig) -> CommonCause {
     CommonCause::new(config.beta).unwrap_or(CommonCause::NONE)
 }
 
-/// The components that stand in more than one place, with how often.
+/// Returns the components that appear more than once, with their counts.
 pub fn shared(diagram: &Diagram) -> Vec<(String, usize)> {
     let blocks = diagram.blocks();
     let mentions = |name: &str| {

@@ -1,4 +1,4 @@
-//! What a run of the lab depends on, a row a setting.
+//! The availability lab's settings and their URL parameters.
 
 use faultline_model::block_diagram::{Diagram, Name};
 use faultline_model::decimal::Decimal;
@@ -9,7 +9,7 @@ use crate::lab_kit::setting::{Config, Control, FIELD, Percent, Seed, Setting, Te
 use crate::platform::query::shortened;
 use crate::platform::query_values::{ours, parse_count, parse_percent};
 
-/// How many replicas a service can need, when counting how many reach the target.
+/// The choices for the number of replicas that must be up.
 const COUNTS: [&str; 5] = ["1", "2", "3", "4", "5"];
 const DIAGRAM: &str = "lb 99.99% > 2 of 3 app 99.9% > (db1 99.95% | db2 99.95%)";
 
@@ -17,18 +17,20 @@ const DIAGRAM: &str = "lb 99.99% > 2 of 3 app 99.9% > (db1 99.95% | db2 99.95%)"
 #[derive(Debug, Clone, PartialEq)]
 pub struct AvailabilityConfig {
     pub diagram: Diagram,
-    /// The share of each redundant component's unavailability that strikes all its siblings at once, in percent.
+    /// The common-cause factor β: the percentage of a redundant component's unavailability that hits its whole group at
+    /// once.
     pub beta: Decimal,
-    /// The mean time to repair of components that do not say their own.
+    /// The default mean time to repair.
     pub mttr: Tick,
-    /// The availability to reach, in percent.
+    /// The availability target, in percent.
     pub target: Decimal,
-    /// The component whose replicas are counted. An edit of the diagram can take it away, and undoing gives it back.
+    /// The component for the replica calculator. It is kept when an edit removes the component, so that undo restores
+    /// it.
     pub part: Option<Name>,
-    /// How many of its replicas are needed: one of [`COUNTS`].
+    /// How many of its replicas must be up: one of [`COUNTS`].
     pub needed: u8,
     pub seed: u64,
-    /// The fingerprint of the trace that whoever shared the link saw.
+    /// The run's fingerprint at the time the permalink was created.
     pub trace: Option<String>,
 }
 
@@ -48,7 +50,7 @@ impl Default for AvailabilityConfig {
 }
 
 impl AvailabilityConfig {
-    /// The component that was chosen to have its replicas counted, if the diagram has it.
+    /// Returns the replica calculator's component, if the diagram still has it.
     pub fn chosen_part(&self) -> Option<Name> {
         self.part.clone().filter(|part| self.diagram.names().contains(part))
     }
@@ -98,7 +100,7 @@ fn parse_mttr(text: &str) -> Result<Tick, String> {
     }
 }
 
-/// The component whose replicas are counted, by its name in the diagram.
+/// The `part` setting: the name of the replica calculator's component.
 struct Part;
 
 impl Value<AvailabilityConfig> for Part {
@@ -118,7 +120,7 @@ impl Value<AvailabilityConfig> for Part {
     }
 }
 
-/// How many replicas are needed. There are so few numbers that a list shows them all.
+/// The `need` setting. It has so few values that it is a drop-down.
 struct Needed;
 
 impl Value<AvailabilityConfig> for Needed {

@@ -1,4 +1,4 @@
-//! The simulated year: bars of up and down, the same as a table, and the sample beside the closed form.
+//! The simulated year: a timeline of outages, the same as a table, and the sample mean compared with the closed form.
 
 use faultline_model::maths::outages::{Bars, Simulation};
 use faultline_model::tick::Tick;
@@ -15,10 +15,10 @@ use crate::ui::widgets::{fault, hint, panel, paragraph, status};
 
 const NAME_WIDTH: f64 = 92.0;
 const ROW: i32 = 18;
-/// No bar is thinner than a line: an outage of seconds is still seen.
+/// Minimum bar width, which keeps an outage of seconds visible.
 const BAR_MIN: f64 = 1.5;
 
-/// How wide a year is drawn: to the width of the page, so that the letters keep their size.
+/// Returns the width of the timeline. It matches the page's width, so that text is not scaled.
 fn year_width(direction: Direction) -> f64 {
     match direction {
         Direction::Across => 720.0,
@@ -26,7 +26,7 @@ fn year_width(direction: Direction) -> f64 {
     }
 }
 
-/// A seeded year of up and down, and many more years beside the closed form.
+/// Renders the first simulated year, and the statistics of all years next to the closed form.
 pub fn simulated_year(bench: &Bench, run: &AvailabilityRun) -> Html {
     let result = match &run.simulated {
         Ok(simulation) => simulated(run, simulation, year_width(bench.direction)),
@@ -83,7 +83,7 @@ fn picture(simulation: &Simulation, rows: &[&Bars], width: f64) -> Html {
     }
 }
 
-/// All outages of a row as one path.
+/// Returns all outages of a row as one path.
 fn bars_path(down: &[(Tick, Tick)], y: i32, year_width: f64) -> String {
     let x = |at: Tick| NAME_WIDTH + year_width * (at.0 as f64 / Tick::YEAR.0 as f64);
     let bar = |(from, to): &(Tick, Tick)| {

@@ -1,4 +1,4 @@
-//! The diagram to look at, as in a lesson: one image with a sentence. Where its path ends stands the result.
+//! The non-interactive diagram for lessons: one image with a text alternative, and the result at its end.
 
 use faultline_model::maths::availability::evaluate;
 use yew::prelude::*;
@@ -10,7 +10,7 @@ use super::settings::AvailabilityConfig;
 use super::strings;
 use super::view_model::{Direction, picture};
 
-/// The picture of a configuration.
+/// Renders a configuration's diagram and result.
 pub fn still_picture(config: &AvailabilityConfig, direction: Direction) -> Html {
     let vm = picture(&config.diagram, direction);
     let lines = result_label::lines(evaluate(&config.diagram, common_cause(config)).ok().map(|exact| exact.system));

@@ -1,4 +1,4 @@
-//! The lab's labels and sentences.
+//! UI strings and the text report of the availability lab.
 
 use faultline_model::block_diagram::{Block, Diagram, Name, NotationError, Spec};
 use faultline_model::maths::availability::{ComponentResult, Evaluation, ReplicasNeeded};
@@ -37,11 +37,11 @@ pub const BETA_HINT: &str = "Some failures hit all redundant parts at once, such
 pub const MTTR_LABEL: &str = "Average repair time";
 pub const SEED_LABEL: &str = "Seed";
 
-/// What a block is, for its selection and for screen readers.
+/// Returns a block's accessible name.
 pub fn block_name(diagram: &Diagram, block: &Block, is_root: bool) -> String {
     match block {
         Block::Component(name) => match diagram.spec(name) {
-            // Begins with what is seen, so that it can be called by it.
+            // Start with the visible text, so that voice control can address the block.
             Some(spec) if spec_words(spec) == spec_short(spec) => format!("{}, {}", shown(name), spec_short(spec)),
             Some(spec) => format!("{}, {}: {}", shown(name), spec_short(spec), spec_words(spec)),
             None => shown(name),
@@ -57,7 +57,7 @@ pub fn block_name(diagram: &Diagram, block: &Block, is_root: bool) -> String {
     }
 }
 
-/// The kind of the selected block, as a heading.
+/// Returns the editor's heading for a block.
 pub fn kind_name(block: &Block) -> String {
     match block {
         Block::Component(name) => format!("Component {}", shown(name)),
@@ -68,7 +68,7 @@ pub fn kind_name(block: &Block) -> String {
     }
 }
 
-/// A component's value in words.
+/// Formats a component's availability in full.
 pub fn spec_words(spec: &Spec) -> String {
     match spec {
         Spec::Percent { up, .. } => format!("{up}\u{a0}%"),
@@ -78,7 +78,7 @@ pub fn spec_words(spec: &Spec) -> String {
     }
 }
 
-/// A component's value, short enough for its box.
+/// Formats a component's availability to fit its box.
 pub fn spec_short(spec: &Spec) -> String {
     match spec {
         Spec::Percent { up, .. } => format!("{up}\u{a0}%"),
@@ -88,12 +88,12 @@ pub fn spec_short(spec: &Spec) -> String {
     }
 }
 
-/// An availability with its sign.
+/// Formats an availability as a percentage.
 pub fn percent(chance: Chance) -> String {
     format!("{}\u{a0}%", chance.percent())
 }
 
-/// The number of nines; none that never fails has a number.
+/// Formats the number of nines, or `∞` for a system that never fails.
 pub fn nines(chance: Chance) -> String {
     match chance.down > 0.0 {
         true => fixed(chance.nines(), 2),
@@ -101,7 +101,7 @@ pub fn nines(chance: Chance) -> String {
     }
 }
 
-/// The outcome as lines of text, fit for a document; also what evidence is held against.
+/// Formats the result as plain text. The tests also check cards' evidence against it.
 pub fn report(config: &AvailabilityConfig, run: &AvailabilityRun) -> String {
     let mut lines = vec![format!("Diagram: {}", config.diagram)];
     match &run.exact {
@@ -116,17 +116,17 @@ pub fn report(config: &AvailabilityConfig, run: &AvailabilityRun) -> String {
         Err(error) => lines.push(format!("Simulated: not run, {error}")),
     }
     lines.push(YEAR_CONVENTION.to_owned());
-    // Spaces that do not break are for the page; a document and a search want plain ones.
+    // Replace non-breaking spaces, which would break searching in a document.
     lines.join("\n").replace('\u{a0}', " ")
 }
 
-/// The components with which most is gained; several where they are equal.
+/// Returns the components with the highest gain; several if they tie.
 pub fn weakest(exact: &Evaluation) -> impl Iterator<Item = &Name> {
     let is_first = |component: &&ComponentResult| component.gain_rank == 1 && component.gain > 0.0;
     exact.components.iter().filter(is_first).map(|component| &component.name)
 }
 
-/// A name as it is read: the notation writes `load_balancer`.
+/// Formats a component's name for display, with spaces for underscores.
 pub fn shown(name: &Name) -> String {
     name.as_str().replace('_', " ")
 }
@@ -156,12 +156,12 @@ fn exact_lines(config: &AvailabilityConfig, exact: &Evaluation) -> Vec<String> {
     lines
 }
 
-/// Whether the target is met; compared as unavailability, which stays exact near 1.
+/// Returns whether the target is met. It compares unavailabilities, which stay precise near 1.
 pub fn is_met(system: Chance, config: &AvailabilityConfig) -> bool {
     system.down <= target(config).down
 }
 
-/// The target as a chance.
+/// Returns the target as a probability.
 pub fn target(config: &AvailabilityConfig) -> Chance {
     Spec::percent(config.target).map_or(Chance::UP, |spec| Chance::of(&spec))
 }
@@ -176,7 +176,7 @@ fn simulated_line(config: &AvailabilityConfig, simulation: &Simulation) -> Strin
     )
 }
 
-/// The simulated mean with its interval.
+/// Formats the simulated mean with its confidence interval.
 pub fn interval(simulation: &Simulation) -> String {
     let mean = percent(simulation.mean());
     let outages = counted(usize::try_from(simulation.n_outages).unwrap_or(usize::MAX), "outage");
@@ -194,7 +194,7 @@ pub fn interval(simulation: &Simulation) -> String {
     }
 }
 
-/// Whether the closed form lies in the simulated interval, in words.
+/// Says whether the closed form lies within the simulated interval.
 pub fn agreement(exact: Chance, simulation: &Simulation) -> &'static str {
     match simulation.interval {
         Interval::Student { low, high } if exact.down <= low.down && exact.down >= high.down => {
@@ -211,7 +211,7 @@ pub fn agreement(exact: Chance, simulation: &Simulation) -> &'static str {
     }
 }
 
-/// The answer to "how many replicas".
+/// Formats the replica calculator's answer.
 pub fn replicas_needed(needed: ReplicasNeeded, name: &Name, k: u8, config: &AvailabilityConfig) -> String {
     let target = config.target;
     match needed {
@@ -228,7 +228,7 @@ pub fn replicas_needed(needed: ReplicasNeeded, name: &Name, k: u8, config: &Avai
     }
 }
 
-/// A duration a year that may be none.
+/// Formats the expected downtime per period, which may be none.
 pub fn downtime(chance: Chance, period: Period) -> String {
     match chance.downtime(period) {
         Tick::ZERO if chance.down > 0.0 => "under 1 µs".to_owned(),
@@ -237,7 +237,7 @@ pub fn downtime(chance: Chance, period: Period) -> String {
     }
 }
 
-/// The downtime of a system in its two largest units, as part of a sentence: `down 17 h 31 min a year`.
+/// Formats the yearly downtime in its two largest units: `down 17 h 31 min a year`.
 pub fn down_a_year(system: Chance) -> String {
     match system.down > 0.0 {
         true => {
@@ -249,12 +249,12 @@ pub fn down_a_year(system: Chance) -> String {
     }
 }
 
-/// What Ana says, whose order takes the path.
+/// Ana's speech bubble at the start of the diagram.
 pub const ORDER: &str = "I’ll buy it";
-/// Below the story, once nothing is selected.
+/// The hint below the story while nothing is selected.
 pub const PRESS: &str = "Press a part to change it, or to draw a system of your own.";
 
-// --- Adding parts, and what the drawing cannot know
+// --- Adding blocks, and redundancy prompts
 
 pub const WHAT_COMES: &str = "What comes here?";
 pub const CANCEL: &str = "Cancel";
@@ -264,7 +264,7 @@ pub const ASKS: &str = "What the drawing cannot know";
 pub const CACHE_KNOWS: &str = "A cache only knows what people have asked for before.";
 pub const QUEUE_KEEPS: &str = "A queue keeps requests for later, and answers none.";
 
-/// What a plus does.
+/// Returns the accessible name of a plus button.
 pub fn add_here(diagram: &Diagram, spot: &Spot) -> String {
     let name = |path| diagram.block(path).map(|block| block_name(diagram, block, false)).unwrap_or_default();
     match spot {
@@ -273,7 +273,7 @@ pub fn add_here(diagram: &Diagram, spot: &Spot) -> String {
     }
 }
 
-/// Names as part of a sentence: `a, b and c`.
+/// Joins names for a sentence: `a, b and c`.
 fn listed(names: &[Name]) -> String {
     let names: Vec<String> = names.iter().map(shown).collect();
     match names.split_last() {
@@ -295,7 +295,7 @@ pub fn ask_spare(one: &Name, other: &Name) -> String {
     format!("Is {one} a spare for {other}, or does {other} need it?")
 }
 
-/// An answer: how many of a group must work.
+/// Returns the label of an answer to a redundancy prompt.
 pub fn answer(needed: u8, n: u8, is_about_spare: bool) -> String {
     match (needed, n) {
         (1, _) if is_about_spare => "It is a spare: one of them is enough".to_owned(),
@@ -319,12 +319,12 @@ pub const VALUE: &str = "Value";
 pub const SAME_COMPONENT: &str = "Same component as";
 pub const NO_OTHER: &str = "no other";
 
-/// What stands behind the count of a group.
+/// Returns the text after a group's k field.
 pub fn of_members(n: u8) -> String {
     format!("of {n} blocks")
 }
 
-/// A way to say how available a component is.
+/// Returns the label of an input mode.
 pub fn way(way: Way) -> &'static str {
     match way {
         Way::Percent => "Availability in percent",
@@ -334,7 +334,7 @@ pub fn way(way: Way) -> &'static str {
     }
 }
 
-/// An example of a way.
+/// Returns example input for a mode.
 pub fn way_hint(way: Way) -> &'static str {
     match way {
         Way::Percent => "such as 99.9% or 99.9% mttr 30m",
@@ -344,7 +344,7 @@ pub fn way_hint(way: Way) -> &'static str {
     }
 }
 
-/// A component's value in the other ways.
+/// Formats a component's availability in all input modes.
 pub fn same_as(spec: &Spec, default_mttr: Tick) -> String {
     let chance = Chance::of(spec);
     let mttr = spec.mttr().unwrap_or(default_mttr);
@@ -356,7 +356,7 @@ pub fn same_as(spec: &Spec, default_mttr: Tick) -> String {
     format!("{} · {} nines · down {down} a year · {rhythm}", percent(chance), nines(chance))
 }
 
-/// A fault of the notation with its place.
+/// Formats a notation error with its position.
 pub fn notation_fault(at: usize, fault: &NotationError) -> String {
     format!("Character {}: {fault}. The diagram above is the last good one.", at + 1)
 }
@@ -390,7 +390,7 @@ pub const HERE: &str = " ← this system";
 pub const NINES_HINT: &str =
     "* Some tables say 1 min 5 s a week for four nines. But 604,800 s × 0.0001 is 60.48 s: 1 min 0.5 s.";
 
-/// The rates at which the same downtime can come.
+/// Outage frequencies for the reliability table, with their rates per year.
 pub const RATES: [(&str, f64); 6] = [
     ("1 in 10 years", 0.1),
     ("1 a year", 1.0),
@@ -400,12 +400,12 @@ pub const RATES: [(&str, f64); 6] = [
     ("1 an hour", 8_765.82),
 ];
 
-/// A period as a column or a row.
+/// Returns the table heading for a period.
 pub fn per(period: Period) -> String {
     format!("per {}", period.word())
 }
 
-/// The nines of the result, in words.
+/// Formats the result's number of nines.
 pub fn nines_sentence(chance: Chance) -> String {
     match chance.down > 0.0 {
         true => format!("{} nines", nines(chance)),
@@ -413,7 +413,7 @@ pub fn nines_sentence(chance: Chance) -> String {
     }
 }
 
-/// Whether the target is met, and by how much it is missed.
+/// Says whether the target is met, and gives its downtime budget.
 pub fn target_verdict(system: Chance, config: &AvailabilityConfig) -> String {
     let target = target(config);
     let budget = downtime(target, Period::Year);
@@ -423,14 +423,14 @@ pub fn target_verdict(system: Chance, config: &AvailabilityConfig) -> String {
     }
 }
 
-/// What it means that a component stands in several places.
+/// Explains that a component which appears several times is one component.
 pub fn shared_remark(name: &str, n: usize) -> String {
     format!(
         "{name} appears {n} times and is one component. When it is down, it is down everywhere. If you mean two components, rename one."
     )
 }
 
-/// What a component's failures cost.
+/// Formats the yearly downtime saved if the component never failed.
 pub fn gain(component: &ComponentResult) -> String {
     match component.gain > 0.0 {
         true => downtime(Chance::from_down(component.gain), Period::Year),
@@ -438,7 +438,7 @@ pub fn gain(component: &ComponentResult) -> String {
     }
 }
 
-/// What the common cause is, and to how many groups it applies.
+/// Explains β, and says how many groups it applies to.
 pub fn beta_hint(n_groups: usize) -> String {
     match n_groups {
         0 => format!("{BETA_HINT} This diagram has no redundant group, so β changes nothing."),
@@ -446,7 +446,7 @@ pub fn beta_hint(n_groups: usize) -> String {
     }
 }
 
-/// A component with how many replicas it has.
+/// Formats a component's name with its number of replicas.
 pub fn component_name(component: &ComponentResult) -> String {
     match component.n_instances {
         1 => shown(&component.name),
@@ -454,18 +454,18 @@ pub fn component_name(component: &ComponentResult) -> String {
     }
 }
 
-/// The first cell of a row of the table of nines.
+/// Formats a row header of the table of nines.
 pub fn nines_row(chance: Chance, is_here: bool) -> String {
     format!("{}{}", percent(chance), if is_here { HERE } else { "" })
 }
 
-/// A cell of the table of nines; the one that the notes have wrong is marked.
+/// Formats a cell of the table of nines, with an asterisk on the one that is often misprinted.
 pub fn nines_cell(n: u32, chance: Chance, period: Period) -> String {
     let mark = if n == 4 && period == Period::Week { "*" } else { "" };
     format!("{}{mark}", downtime(chance, period))
 }
 
-/// A row of the simulated year.
+/// Formats a row label of the simulated year.
 pub fn bars_name(name: &str) -> String {
     match name {
         "" => "system".to_owned(),
@@ -474,24 +474,24 @@ pub fn bars_name(name: &str) -> String {
     }
 }
 
-/// The name of a month, counted from 0.
+/// Formats a month, counted from 0.
 pub fn month(at: i32) -> String {
     format!("month {}", at + 1)
 }
 
-/// The picture of the year, as a sentence.
+/// Returns the text alternative of the simulated year.
 pub fn year_label(simulation: &Simulation) -> String {
     let system = &simulation.system;
     let outages = counted(usize::try_from(system.n_outages).unwrap_or(usize::MAX), "outage");
     format!("The first simulated year: the system has {outages} and is down for {} in all", system.down_total)
 }
 
-/// All simulated years, as a sentence.
+/// Summarises all simulated years.
 pub fn years_sentence(simulation: &Simulation) -> String {
     format!("{}: {}.", counted(simulation.n_years() as usize, "simulated year"), interval(simulation))
 }
 
-/// The closed form, beside the sample.
+/// States the exact result, for comparison with the simulation.
 pub fn closed_form(run: &AvailabilityRun) -> String {
     match &run.exact {
         Ok(exact) => format!(
@@ -503,12 +503,12 @@ pub fn closed_form(run: &AvailabilityRun) -> String {
     }
 }
 
-/// `2 of 3`.
+/// Formats `2 of 3`.
 pub fn k_of_n(k: u8, n: u8) -> String {
     format!("{k} of {n}")
 }
 
-/// What the count of replicas assumes.
+/// States the replica calculator's assumption about independence.
 pub fn replicas_hint(config: &AvailabilityConfig) -> String {
     match config.beta.digits() {
         0 => {
@@ -518,12 +518,12 @@ pub fn replicas_hint(config: &AvailabilityConfig) -> String {
     }
 }
 
-/// An availability to two decimals, for chances that are not near one.
+/// Formats a probability as a percentage with two decimals, for values not close to 1.
 pub fn percent_rounded(chance: Chance) -> String {
     format!("{}\u{a0}%", fixed(chance.up * 100.0, 2))
 }
 
-/// The system's availability, seen as a rhythm.
+/// Introduces the reliability table.
 pub fn rhythm_sentence(system: Chance) -> String {
     format!(
         "There are many ways to reach {}. Each row is down for {} a year:",
@@ -532,37 +532,37 @@ pub fn rhythm_sentence(system: Chance) -> String {
     )
 }
 
-/// 10⁻ⁿ as a share, for the rows of the table of nines.
+/// Returns 10⁻ⁿ, for the rows of the table of nines.
 pub fn tenth_to_the(n: u32) -> f64 {
     [1.0, 1e-1, 1e-2, 1e-3, 1e-4, 1e-5, 1e-6].get(n as usize).copied().unwrap_or(1e-7)
 }
 
-/// The whole number of nines that a chance has, if that many stand in the table.
+/// Returns the whole number of nines, if the table has a row for it.
 pub fn whole_nines(chance: Chance) -> Option<u32> {
     (1..=6).rev().find(|n| chance.down <= tenth_to_the(*n)).filter(|n| *n < 6 || chance.down > tenth_to_the(7))
 }
 
-/// A goal of a challenge.
+/// Describes the `availability_min` condition.
 pub fn goal_availability(percent: &str) -> String {
     format!("At least {percent}\u{a0}% available")
 }
 
-/// A goal of a challenge.
+/// Describes the `needs` condition.
 pub fn goal_needs(stems: &[&str]) -> String {
     format!("{} are both needed (component names must start with these words)", stems.join(" and "))
 }
 
-/// A goal of a challenge, with where the diagram stands.
+/// Describes the `components_max` condition, with the current count.
 pub fn goal_components(max: usize, n: usize) -> String {
     format!("At most {max} components, counting each replica (now {n})")
 }
 
-/// A goal of a challenge.
+/// Describes the `component_availability_max` condition.
 pub fn goal_component(percent: &str) -> String {
     format!("No component better than {percent}\u{a0}%")
 }
 
-/// A goal of a challenge.
+/// Describes the `beta_min` condition.
 pub fn goal_beta(percent: &str) -> String {
     format!("Common cause β of at least {percent}\u{a0}%")
 }

@@ -1,4 +1,4 @@
-//! What is fetched once the picture stands: all that the lab offers below it.
+//! The availability lab's tabs, which are lazy-loaded after the diagram has rendered.
 
 use std::rc::Rc;
 
@@ -15,7 +15,7 @@ use crate::lab_kit::layout::Frame;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Panels, challenges_drawer, drawer, moving_drawer};
 
-/// What the drawers are made from.
+/// Inputs of the tabs.
 #[derive(Clone)]
 pub struct AvailabilityVisit {
     pub bench: Bench,
@@ -48,7 +48,7 @@ static PANELS: Panels<AvailabilityVisit> = Panels {
     report: |of| strings::report(&of.bench.session.config, &of.run),
 };
 
-/// All that the lab offers.
+/// Renders the tabs.
 pub fn drawers(of: &AvailabilityVisit) -> Html {
     of.frame.drawers(of, &PANELS, &of.bench.session.stamp(), |of| {
         of.bench.session.config.to_signed_query(&of.run.fingerprint())

@@ -1,4 +1,4 @@
-//! The lab's page: the picture with its result first, the story beside it, everything else below.
+//! The availability lab's page: the diagram with its result, the story next to it, and the editor and tabs below.
 
 use std::rc::Rc;
 
@@ -29,14 +29,14 @@ use crate::ui::widgets::hint;
 
 later! { static DRAWERS: AvailabilityVisit = availability_below::availability_drawers(tabs::drawers); }
 
-/// The lab.
+/// The availability lab.
 #[component]
 pub fn AvailabilityLab() -> Html {
     let session = use_session::<AvailabilityConfig>();
-    // Nothing, until somebody selects a part.
+    // `None` until the user selects a block.
     let selection = use_state(|| None);
     let refusal = use_state(String::new);
-    // Where the next part comes.
+    // Where the next block will be inserted.
     let spot = use_state(|| None::<Spot>);
     let (frame, drawers) = (use_frame(super::LAB.id), use_later(&DRAWERS));
     let story = use_story(&session);
@@ -66,7 +66,7 @@ pub fn AvailabilityLab() -> Html {
             Err(why) => refusal.set(why.to_string()),
         })
     };
-    // An undo or a link can take the selected block away.
+    // Undo or navigation can remove the selected block.
     let chosen = selection.as_ref().filter(|path| config.diagram.block(path).is_some());
     let is_chosen = chosen.is_some();
     let selected = chosen.cloned().unwrap_or_else(|| first_component(&config.diagram));
@@ -76,12 +76,12 @@ pub fn AvailabilityLab() -> Html {
         Ok(exact) => strings::weakest(exact).map(ToString::to_string).collect(),
         Err(_) => Vec::new(),
     };
-    // If that is each of them, it says nothing.
+    // If all components tie, marking them says nothing.
     let n_parts = config.diagram.names().len();
     let weakest = if weakest.len() < n_parts { weakest } else { Vec::new() };
     let bench = Bench { session: session.clone(), selection: selected.clone(), direction, on_select, on_edit };
     let on_end = frame.opening(CHALLENGES_DRAWER);
-    // The story goes on by its buttons. Whoever presses a part draws a system of her own.
+    // The story has its own buttons. Selecting a block switches to editing.
     let is_own = is_chosen || spot.is_some() || !story.is_told();
     let on_add = is_own.then(|| {
         let spot = spot.setter();
@@ -126,7 +126,7 @@ pub fn AvailabilityLab() -> Html {
     frame.view(&session, page)
 }
 
-/// What changes the diagram, and its result.
+/// Renders the toolbar, the notation field and the results.
 fn changing(bench: &Bench, refusal: &str, run: &Rc<AvailabilityRun>) -> Html {
     html! {
         <div class="bench changing">
@@ -141,7 +141,7 @@ fn changing(bench: &Bench, refusal: &str, run: &Rc<AvailabilityRun>) -> Html {
     }
 }
 
-/// The result before the last change, if there was one.
+/// Returns the result before the last change, if any.
 #[hook]
 fn use_before(system: Option<Chance>) -> Option<Chance> {
     let last = use_mut_ref(|| [None, system]);
@@ -152,7 +152,7 @@ fn use_before(system: Option<Chance>) -> Option<Chance> {
     last[0]
 }
 
-/// What is selected before anybody has chosen.
+/// Returns the default selection.
 fn first_component(diagram: &Diagram) -> BlockPath {
     let blocks = diagram.blocks();
     let first = blocks.into_iter().find(|at| at.block.kind() == BlockKind::Component);

@@ -1,11 +1,11 @@
-//! Where the blocks of a diagram stand: pure geometry, no Yew.
+//! Layout of a reliability block diagram. Pure geometry.
 //!
-//! A diagram runs along its *main* axis (series) and widens across it (parallel). On a narrow page the same layout is
-//! turned, so that it runs downwards. Everything is computed as (main, cross) and turned into (x, y) at the end.
+//! Series extend along the *main* axis and parallel groups along the cross axis. Everything is computed as (main,
+//! cross) and converted to (x, y) at the end, so a narrow page gets the same layout running downwards.
 
 use faultline_model::block_diagram::{Block, BlockPath, Diagram};
 
-/// In which direction a series runs.
+/// The direction of the main axis.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Direction {
     /// From left to right, for wide pages.
@@ -16,37 +16,37 @@ pub enum Direction {
 
 const BOX_WIDTH: i32 = 124;
 const BOX_HEIGHT: i32 = 56;
-/// Between neighbours in a series: room for the wire.
+/// Gap between blocks in series, for the wire.
 const GAP: i32 = 28;
-/// Between neighbours in parallel.
+/// Gap between parallel blocks.
 const CROSS_GAP: i32 = 14;
-/// From a group's terminal to its members: room for the fork.
+/// Distance from a group's terminal to its members, for the fork.
 const FORK: i32 = 24;
-/// Between a group's frame and what is in it.
+/// Padding inside a group's frame.
 const PAD: i32 = 10;
-/// The height of a group's label.
+/// Height of a group's label.
 const LABEL: i32 = 22;
-/// How far the outermost frame stands off.
+/// Padding of the outermost frame.
 const CLEAR: i32 = 8;
-/// Around everything, along the main axis: room for the terminals.
+/// Margin along the main axis, for the terminals.
 const MARGIN: i32 = 26;
-/// Around everything, across it: room for the outermost frame and the edge of its copies.
+/// Margin along the cross axis, for the outermost frame and the copy behind it.
 const CROSS_MARGIN: i32 = CLEAR + 6;
 
-/// A picture of a diagram.
+/// A laid-out diagram.
 #[derive(Debug, Clone, PartialEq)]
 pub struct PictureVm {
     pub width: i32,
     pub height: i32,
-    /// All wires as the data of one path.
+    /// All wires as one path.
     pub wires: String,
-    /// The two ends of the diagram.
+    /// The diagram's two terminals.
     pub ends: [(i32, i32); 2],
-    /// All blocks, a group before its members.
+    /// All blocks in pre-order.
     pub blocks: Vec<BoxVm>,
 }
 
-/// A block as it is drawn.
+/// A laid-out block.
 #[derive(Debug, Clone, PartialEq)]
 pub struct BoxVm {
     pub path: BlockPath,
@@ -55,24 +55,24 @@ pub struct BoxVm {
     pub width: i32,
     pub height: i32,
     pub face: Face,
-    /// From 1: how deep it stands, its place among its siblings, and how many they are; for screen readers.
+    /// The block's depth, its position among its siblings (both from 1) and their number, for ARIA.
     pub level: usize,
     pub place: usize,
     pub n_siblings: usize,
 }
 
-/// What a block looks like.
+/// How a block is drawn.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Face {
     /// A box with a name.
     Component(String),
-    /// A frame; series and plain parallel groups need no label.
+    /// A frame with a label, which is empty for series and plain parallel groups.
     Group(String),
     /// A frame with copies behind it.
     Replicas(String),
 }
 
-/// A size or a place along the two axes.
+/// A size or position along the main and cross axes.
 #[derive(Debug, Clone, Copy)]
 struct Axes {
     main: i32,
@@ -85,7 +85,7 @@ struct Layout {
     wires: Vec<[Axes; 2]>,
 }
 
-/// Lays a diagram out.
+/// Lays out a diagram.
 pub fn picture(diagram: &Diagram, run: Direction) -> PictureVm {
     let mut layout = Layout { run, boxes: Vec::new(), wires: Vec::new() };
     let size = layout.size(diagram.root());
@@ -107,7 +107,7 @@ pub fn picture(diagram: &Diagram, run: Direction) -> PictureVm {
 }
 
 impl Layout {
-    /// (x, y) of a place or (width, height) of a size.
+    /// Converts a position to (x, y), or a size to (width, height).
     fn turned(&self, axes: Axes) -> (i32, i32) {
         match self.run {
             Direction::Across => (axes.main, axes.cross),
@@ -145,7 +145,7 @@ impl Layout {
         }
     }
 
-    /// The size of a frame around something: padding across, and room for the label at the top.
+    /// Returns the size of a frame around `inner`, with padding and space for its label.
     fn framed(&self, block: &Block, inner: Axes) -> Axes {
         let label = label_height(block);
         match self.run {
@@ -158,7 +158,7 @@ impl Layout {
         self.wires.push([from, to]);
     }
 
-    /// Wires along the main axis, with the turn in the middle where the ends stand at different heights.
+    /// Returns the wires as path data. A wire whose ends are offset bends at its midpoint.
     fn wire_data(&self) -> String {
         let point = |axes: Axes| {
             let (x, y) = self.turned(axes);
@@ -175,14 +175,14 @@ impl Layout {
         self.wires.iter().map(line).collect()
     }
 
-    /// Puts a block at a place, centred across the size that it is given.
+    /// Places a block, and recursively its members, centred on the cross axis.
     fn place(&mut self, block: &Block, path: BlockPath, at: Axes, size: Axes, (place, n_siblings): (usize, usize)) {
         let (x, y) = self.turned(at);
         let (width, height) = self.turned(size);
         let level = path.depth() + 1;
         let face = face(block);
         let is_frame = !matches!(face, Face::Component(_));
-        // The frame around everything stands clear of what is in it; other groups bring their own padding.
+        // Only the outermost frame needs clearance; other groups include their padding.
         let out = if level == 1 && is_frame { CLEAR } else { 0 };
         self.boxes.push(BoxVm {
             path: path.clone(),
@@ -233,7 +233,7 @@ impl Layout {
             let own = self.size(member);
             let main = start + FORK + label_main + (widest - own.main) / 2;
             let center = cross + own.cross / 2;
-            // The fork bends close to the group's ends, whatever the member's own length.
+            // The fork bends near the group's ends, whatever the member's length.
             let (near, far) = (start + FORK + label_main, end - FORK - label_main);
             self.wire(Axes { main: start, cross: middle }, Axes { main: near, cross: center });
             self.wire(Axes { main: near, cross: center }, Axes { main, cross: center });
@@ -255,7 +255,7 @@ impl Layout {
     }
 }
 
-/// The label stands at the top; the same room at the bottom keeps the wires in the middle.
+/// Returns the height of a block's label. The same space is left below, which keeps the wires centred.
 fn label_height(block: &Block) -> i32 {
     match face(block) {
         Face::Group(label) if label.is_empty() => 0,

@@ -1,4 +1,4 @@
-//! Goals that the page marks: answer quickly although something is wrong.
+//! Challenge conditions of the load-balancing lab, such as keeping latency low despite a faulty server.
 
 use faultline_model::tick::Tick;
 
@@ -7,7 +7,7 @@ use super::settings::{BalancingConfig, Trouble};
 use super::strings;
 use crate::lab_kit::challenges::Condition;
 
-/// Marks one condition; none that this lab does not know.
+/// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, config: &BalancingConfig, run: &BalancingRun) -> Option<Condition> {
     let side = run.side(config.rule);
     if name == "trouble" {

@@ -1,8 +1,9 @@
-//! The load balancing lab: the same requests under seven rules for who gets the next one.
+//! Load-balancing lab: compares seven policies, including round robin, least connections and the power of two choices,
+//! on the same requests. It also covers stale load information, slow or failing servers and rate limiting.
 //!
-//! `settings` are what a link carries. `run` puts it to the model, all rules as one piece of work. `words` say what
-//! they come to, and `challenge` marks goals. The rest is Yew: the `view` with the picture of one rule and the
-//! comparison of all, and what stands `below`, among it the rate limits.
+//! `settings` maps the configuration to the query string. `run` simulates all policies as one job, `strings` holds the
+//! UI strings and `challenge` checks goals. The rest is Yew: `view` shows one policy and the comparison of all, and the
+//! lazy-loaded `tabs` include the rate limiters.
 
 mod challenge;
 mod run;
@@ -22,7 +23,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::BALANCING;
 
-/// The lab's code.
+/// The lab's descriptor.
 pub const EXHIBIT: Exhibit = Exhibit {
     lab: LAB,
     keys: &lockable::<_, { n_lockable(BalancingConfig::SETTINGS) }>(BalancingConfig::SETTINGS),
@@ -45,13 +46,13 @@ pub const EXHIBIT: Exhibit = Exhibit {
 
 later! { pub static PICTURE: PictureQuery = balancing_picture::balancing_still(still); }
 
-/// The picture of a scenario, to look at.
+/// Renders the static visualisation for a query.
 fn still(shown: &PictureQuery) -> Html {
     let config = BalancingConfig::from_query(&shown.query).0;
     view::drawn(BalancingRun::of(&config).side(config.rule), config.at, config.timeout, shown.room.is_narrow)
 }
 
-/// What can be hidden: the parts of the page by their class, each with its heading.
+/// Sections that an embed can hide, as (CSS class, heading).
 const PARTS: &[Knob] = &[
     ("beside", strings::BESIDE),
     ("compared", strings::COMPARED),

@@ -1,4 +1,4 @@
-//! The runs of a configuration: the same requests under each rule, as one piece of work.
+//! Simulates every load-balancing policy on the same requests, as one resumable job.
 
 use std::rc::Rc;
 
@@ -12,27 +12,27 @@ use faultline_model::tick::Tick;
 use super::settings::{BalancingConfig, RULES};
 use crate::lab_kit::last_result::Newest;
 
-/// What 99 of 100 requests stay below, in millionths.
+/// The 99th percentile, as a quantile in millionths.
 const P99: u32 = 990_000;
 
-/// What all rules came to, in the order of [`RULES`].
+/// Results of all policies, in the order of [`RULES`].
 #[derive(Debug, Clone, PartialEq)]
 pub struct BalancingRun {
     pub sides: Vec<Side>,
 }
 
-/// What a rule came to.
+/// Result of one policy.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Side {
     pub setup: Setup,
-    /// Requests a second, if they do not follow from the setup.
+    /// Explicit arrival rate in requests per second. `None` derives it from the setup.
     pub per_s: Option<u32>,
     pub outcome: QueueOutcome,
-    /// The mean response in microseconds.
+    /// Mean response time in microseconds.
     pub mean: Mean,
 }
 
-/// All rules being worked out, one after the other.
+/// Job that simulates the policies one after another.
 pub struct Compare {
     config: BalancingConfig,
     present: Option<Simulation>,
@@ -73,17 +73,17 @@ thread_local! {
 }
 
 impl BalancingRun {
-    /// All of it at once. The last run is kept: a picture that plays asks for it with every frame.
+    /// Runs the job to completion. The last result is cached because playback requests it on every animation frame.
     pub fn of(config: &BalancingConfig) -> Rc<BalancingRun> {
         NEWEST.with(|newest| newest.of(&config.paced(Rule::Random), |_| job::run(Compare::new(config))))
     }
 
-    /// What a rule came to.
+    /// Returns the result of one policy.
     pub fn side(&self, rule: Rule) -> &Side {
         &self.sides[RULES.iter().position(|(_, other)| *other == rule).unwrap_or_default()]
     }
 
-    /// A short name of all that happened under every rule.
+    /// Returns a short hash of the runs of all policies.
     pub fn fingerprint(&self) -> String {
         let mut hash = Fnv1a::default();
         self.sides.iter().for_each(|side| hash.word(side.outcome.fingerprint));
@@ -92,12 +92,12 @@ impl BalancingRun {
 }
 
 impl Side {
-    /// The setup with the rate at which requests come.
+    /// Returns the setup together with its arrival rate.
     fn paced(&self) -> Paced {
         Paced { setup: self.setup, per_s: self.per_s }
     }
 
-    /// Whether no queue grows without end.
+    /// Returns whether the system is stable, meaning that no queue grows without bound.
     pub fn settles(&self) -> bool {
         self.paced().settles()
     }
@@ -106,25 +106,26 @@ impl Side {
         self.outcome.times.quantile(P99)
     }
 
-    /// Whether anybody gets an answer that is no error.
+    /// Returns whether any request succeeded.
     pub fn answers(&self) -> bool {
         self.outcome.n_counted() > 0
     }
 
-    /// Whether it answers sooner than another rule, and does not pay for it with errors.
+    /// Returns whether this policy has a lower mean response time than `other` without causing more errors.
     pub fn is_better_than(&self, other: &Side) -> bool {
         let is_quicker = !other.settles() || self.mean.value < other.mean.value;
         let has_more_errors = self.setup.is_failing && self.first() > other.first() * 1.1;
         self.settles() && self.answers() && is_quicker && !has_more_errors
     }
 
-    /// The share of all requests that the first server got.
+    /// Returns the fraction of requests that went to the first server.
     pub fn first(&self) -> f64 {
         let all: u32 = self.outcome.served.iter().sum();
         f64::from(self.outcome.served[0]) / f64::from(all.max(1))
     }
 
-    /// The mean response in microseconds as a formula says it; that of two choices is exact for very many servers.
+    /// Returns the closed-form mean response time in microseconds, if there is one. The formula for two choices is
+    /// exact only in the limit of many servers.
     pub fn formula(&self) -> Option<f64> {
         let Setup { rule, n_servers, slowness, is_failing, news, work, service, .. } = self.setup;
         let busy = self.paced().busy_permille() as f64 / 1_000.0;

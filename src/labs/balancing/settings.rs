@@ -1,4 +1,4 @@
-//! What a run of the lab depends on, a row a setting.
+//! Settings of the load-balancing lab and their query-string encoding.
 
 use faultline_model::queueing::{Paced, Rule, Setup, Work};
 use faultline_model::tick::Tick;
@@ -11,7 +11,7 @@ use crate::lab_kit::setting::{Choice, Config, Place, Seed, Setting, Span, Whole,
 use crate::platform::query::Fields;
 use crate::platform::query_values::Choices;
 
-/// The rules, in the order in which they are compared.
+/// Load-balancing policies, in the order of the comparison table.
 pub const RULES: Choices<Rule> = &[
     ("chance", Rule::Random),
     ("turns", Rule::Turns),
@@ -22,57 +22,57 @@ pub const RULES: Choices<Rule> = &[
     ("quickest", Rule::Quickest),
 ];
 
-/// What is wrong with the first server.
+/// Fault injected into the first server.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Trouble {
     Nothing,
-    /// It takes three times as long as the others.
+    /// Takes three times as long as the other servers.
     Slow,
-    /// It answers at once, with an error.
+    /// Fails fast: returns an error immediately.
     Fails,
 }
 
 const TROUBLES: Choices<Trouble> = &[("none", Trouble::Nothing), ("slow", Trouble::Slow), ("fails", Trouble::Fails)];
 const WORKS: Choices<Work> = &[("even", Work::Even), ("random", Work::Random), ("uneven", Work::Uneven)];
-/// How many times as long a slow server takes.
+/// Service-time multiplier of a slow server.
 const SLOWNESS: u16 = 3;
 const BUSY_DEFAULT: u16 = 90;
 
-/// The stops of the sliders.
+/// Slider stops.
 const BUSY: &[u32] = &[10, 20, 30, 40, 50, 60, 70, 75, 80, 85, 90, 95, 98];
 const SERVERS: &[u32] = &[2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 50, 100];
 const SERVERS_RANGE: [u32; 2] = [2, 100];
 const WORKERS: &[u32] = &[1, 2, 3, 5, 10, 20];
 const REQUESTS: &[u32] = &[10_000, 20_000, 50_000, 100_000, 200_000, 500_000];
 
-/// The lab's configuration.
 #[derive(Debug, Clone, PartialEq)]
 pub struct BalancingConfig {
-    /// The rule that is drawn.
+    /// The policy shown in the visualisation.
     pub rule: Rule,
     pub n: u16,
-    /// In per cent of what all servers can do together, unless it follows from `per_s`.
+    /// Utilisation in per cent. Ignored if `per_s` is set.
     pub busy: u16,
-    /// Requests a second, if somebody has brought her own.
+    /// Arrival rate in requests per second, if the user entered one.
     pub per_s: Option<u32>,
-    /// What a request needs on average.
+    /// Mean service time of a request.
     pub service: Tick,
-    /// How long callers wait: requests that have taken longer are marked.
+    /// Client timeout. Requests that exceed it are highlighted.
     pub timeout: Tick,
-    /// How old the balancer's figures may get.
+    /// Maximum age of the load information that the balancer uses.
     pub news: Tick,
     pub trouble: Trouble,
-    /// How many requests a server works on at a time.
+    /// Number of requests that a server processes concurrently.
     pub workers: u16,
+    /// Distribution of service times.
     pub work: Work,
-    /// How many requests a minute each client may send, for the limiters.
+    /// Rate limit in requests per minute per client. Used only by the rate-limiter tab.
     pub limit: u16,
-    /// For each of the rules.
+    /// Number of requests to simulate for each policy.
     pub n_requests: u32,
     pub seed: u64,
-    /// The moment that is drawn, after counting began. No run depends on it.
+    /// Playhead position, measured from the end of the warm-up. It does not affect the run.
     pub at: Tick,
-    /// The fingerprint of the trace that whoever shared the link saw.
+    /// Fingerprint of the run at the time its URL was shared.
     pub trace: Option<String>,
 }
 
@@ -99,7 +99,7 @@ impl Default for BalancingConfig {
 }
 
 impl BalancingConfig {
-    /// The same for the model, under one of the rules.
+    /// Returns the model's setup for one policy.
     pub fn setup(&self, rule: Rule) -> Setup {
         Setup {
             n_queues: self.n,
@@ -116,7 +116,7 @@ impl BalancingConfig {
         }
     }
 
-    /// The same with the rate at which requests come.
+    /// Returns the model's setup for one policy, together with the arrival rate.
     pub fn paced(&self, rule: Rule) -> Paced {
         Paced { setup: self.setup(rule), per_s: self.per_s }
     }
@@ -161,7 +161,7 @@ const NUMBERS: Numbers<BalancingConfig> = Numbers {
 };
 
 impl BalancingConfig {
-    /// How many requests all servers work on at a time.
+    /// Returns the total number of workers across all servers.
     fn at_a_time(&self) -> u32 {
         u32::from(self.n) * u32::from(self.workers)
     }

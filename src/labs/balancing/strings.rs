@@ -1,4 +1,4 @@
-//! The lab's labels and sentences.
+//! UI strings of the load-balancing lab.
 
 use faultline_model::queueing::rate_limit::{Limiter, MINUTE_MS, most_within, passed};
 use faultline_model::queueing::{Rule, Work};
@@ -71,18 +71,18 @@ pub fn work(work: Work) -> &'static str {
     }
 }
 
-/// A time in microseconds, as people say it: nobody needs a tenth of 200 ms.
+/// Formats a time given in microseconds, rounded to 0.1 ms below 100 ms and to 1 ms above.
 fn time(us: f64) -> String {
     let unit = if us < 100_000.0 { 100 } else { 1_000 };
     Tick((us / unit as f64 + 0.5) as u64 * unit).to_string()
 }
 
-/// The same in whole milliseconds, for tables and reports.
+/// Formats a time given in microseconds as whole milliseconds, for tables and reports.
 fn ms(us: f64) -> String {
     format!("{} ms", fixed(us / 1_000.0, 0))
 }
 
-/// How old the figures are by which the balancer chooses.
+/// Describes the age of the balancer's load information.
 fn news(news: Tick) -> String {
     if news == Tick::ZERO { "figures always fresh".to_owned() } else { format!("figures up to {news} old") }
 }
@@ -91,7 +91,7 @@ fn percent(share: f64) -> String {
     format!("{} %", fixed(share * 100.0, 1))
 }
 
-/// What Ana says, in two lines.
+/// Returns the two lines of Ana's speech bubble.
 pub fn ana(side: &Side, is_good: bool) -> (String, &'static str) {
     match side.settles() {
         true if side.answers() && is_good => (time(side.mean.value), "on average"),
@@ -101,7 +101,7 @@ pub fn ana(side: &Side, is_good: bool) -> (String, &'static str) {
     }
 }
 
-/// What a rule comes to: a figure, and the rest of the sentence.
+/// Summarises a policy's result as a headline figure and a follow-up sentence.
 pub fn outcome(side: &Side) -> [String; 2] {
     if !side.settles() {
         return ["A queue grows without end.".to_owned(), "Its server gets more than it can do.".to_owned()];
@@ -117,7 +117,7 @@ pub fn outcome(side: &Side) -> [String; 2] {
     [figure, rest]
 }
 
-/// The cells of a rule's row in the comparison.
+/// Returns the cells of a policy's row in the comparison table.
 pub fn cells(side: &Side) -> [String; 4] {
     let (mean, p99) = match side.settles() {
         true if !side.answers() => ("nobody is answered".to_owned(), "–".to_owned()),
@@ -130,13 +130,13 @@ pub fn cells(side: &Side) -> [String; 4] {
     [mean, p99, side.formula().map_or_else(|| "–".to_owned(), ms), percent(side.first())]
 }
 
-// --- Promises
+// --- Guarantees
 
 const SETTLES: &str = "No queue grows without end";
 const ANSWERS: &str = "Nobody gets an error";
 const CHANCE: &str = "The rule is better than chance";
 
-/// What is promised of a rule, and whether it holds.
+/// Returns a verdict for each guarantee of a policy.
 pub fn verdicts(run: &BalancingRun, side: &Side) -> Vec<VerdictLine> {
     let line = |name: &str, is_kept: bool, sentence| VerdictLine {
         name: name.to_owned(),
@@ -157,9 +157,9 @@ pub fn verdicts(run: &BalancingRun, side: &Side) -> Vec<VerdictLine> {
     lines
 }
 
-// --- Limits
+// --- Rate limiters
 
-/// The limiters, each with its name.
+/// The rate limiters with their labels.
 pub const LIMITERS: [(&str, Limiter); 5] = [
     ("fixed window", Limiter::FixedWindow),
     ("sliding log", Limiter::SlidingLog),
@@ -168,7 +168,7 @@ pub const LIMITERS: [(&str, Limiter); 5] = [
     ("token bucket with room for 10", Limiter::TokenBucket { size: 10 }),
 ];
 
-/// How many requests a limiter lets through at most, in a second and in a minute.
+/// Returns the most requests that a limiter admits in any one second and in any one minute.
 pub fn let_through(limiter: Limiter, limit: u16) -> [usize; 2] {
     let limiter = match limiter {
         Limiter::TokenBucket { size: 0 } => Limiter::TokenBucket { size: limit.into() },
@@ -184,7 +184,7 @@ pub fn limits_said(limit: u16) -> String {
 
 // --- Report
 
-/// The outcome in sentences.
+/// Formats the outcome as plain text.
 pub fn report(config: &BalancingConfig, run: &BalancingRun) -> String {
     let busy = config.paced(config.rule).busy_permille();
     let mut lines = vec![format!(
@@ -215,7 +215,7 @@ pub fn report(config: &BalancingConfig, run: &BalancingRun) -> String {
     lines.join("\n") + "\n"
 }
 
-// --- Goals of challenges
+// --- Challenge conditions
 
 pub fn goal_busy(percent: u16) -> String {
     format!("at least {percent} % busy")

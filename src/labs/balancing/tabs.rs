@@ -1,4 +1,4 @@
-//! What is fetched once the picture stands: the promises, and all that the lab offers below it.
+//! Lazy-loaded chunk of the load-balancing lab: the verdicts and the tabs below the visualisation.
 
 use faultline_model::queueing::rate_limit::Limiter;
 use yew::prelude::*;
@@ -16,10 +16,10 @@ use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{hint, once_running, panel, status};
 use crate::viz::verdicts::folded_verdicts;
 
-/// What it is made from.
+/// Props of the lazy-loaded views.
 pub type BalancingVisit = QueueVisit<BalancingConfig, BalancingRun>;
 
-/// What is promised of the rule, in a line that unfolds.
+/// Renders the collapsible verdict summary for the selected policy.
 pub fn promises(of: &BalancingVisit) -> Html {
     folded_verdicts(&strings::verdicts(&of.run, of.run.side(of.session.config.rule)), &of.playhead)
 }
@@ -41,12 +41,11 @@ static PANELS: Panels<BalancingVisit> = Panels {
     report: |of| strings::report(&of.session.config, &of.run),
 };
 
-/// All that the lab offers.
 pub fn drawers(of: &BalancingVisit) -> Html {
     of.frame.drawers(of, &PANELS, &of.stamp(), |of| of.session.config.to_signed_query(&of.run.fingerprint()))
 }
 
-/// What a limit a minute lets through, by how it is counted.
+/// Renders the rate-limiter tab: the burst that each algorithm admits under the same per-minute limit.
 fn limits(of: &BalancingVisit) -> Html {
     let limit = of.session.config.limit;
     let line = |(name, limiter): (&'static str, Limiter)| {

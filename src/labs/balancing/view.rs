@@ -1,4 +1,5 @@
-//! The lab's page: the queues under one rule as they move, all rules compared below, the story and the controls beside.
+//! Page component of the load-balancing lab: animated queues for the selected policy, a table comparing all policies,
+//! the story and the controls.
 
 use std::rc::Rc;
 
@@ -20,13 +21,13 @@ use crate::viz::queue::{Queue, queue};
 
 const WORK: jobs::Words =
     jobs::Words { doing: strings::DOING, stopped: strings::STOPPED, stop: strings::STOP, go_on: strings::GO_ON };
-/// How long Ana finds it fair to wait, on average.
+/// Highest mean response time that Ana is happy with.
 const FAIR: Tick = Tick(600_000);
 
 later! { static PROMISES: BalancingVisit = balancing_below::balancing_promises(tabs::promises); }
 later! { static DRAWERS: BalancingVisit = balancing_below::balancing_drawers(tabs::drawers); }
 
-/// The lab.
+/// The lab's root component.
 #[component]
 pub fn BalancingLab() -> Html {
     let stage = use_stage([strings::STAGE, strings::BESIDE], &PROMISES, &DRAWERS);
@@ -43,7 +44,7 @@ pub fn BalancingLab() -> Html {
     stage.view(QueuePicture {
         run: run.clone(),
         setup: &side.setup,
-        // Each rule has a run of its own.
+        // Each policy has a separate run, so it needs a separate identity.
         name: Rc::as_ptr(&run) as usize + rule as usize,
         look: format!("{timeout} {is_narrow}"),
         at,
@@ -57,7 +58,7 @@ pub fn BalancingLab() -> Html {
     })
 }
 
-/// All rules on the same requests; the one that is drawn is marked.
+/// Renders the table that compares all policies, highlighting the selected one.
 fn compared(drawn: Rule, run: &BalancingRun) -> Html {
     let line = |((_, rule), side): (&(&str, Rule), &Side)| Row {
         class: if *rule == drawn { "here" } else { "" },
@@ -73,7 +74,7 @@ fn compared(drawn: Rule, run: &BalancingRun) -> Html {
     }
 }
 
-/// The picture of a rule at a moment. Requests that have taken longer than callers wait are marked.
+/// Renders a policy's queues at time `at`, highlighting requests that have exceeded the client timeout.
 pub fn drawn(side: &Side, at: Tick, timeout: Tick, is_narrow: bool) -> Html {
     let fair = FAIR.min(timeout).0 as f64;
     let is_good = side.settles() && side.mean.value <= fair && !side.setup.is_failing;

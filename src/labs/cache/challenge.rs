@@ -1,4 +1,5 @@
-//! Goals that the page marks: a good cache that comes back, and requests that another rule likes better than LRU.
+//! Challenge conditions of the caching lab: recover from a cold start despite a high hit ratio, or find a request
+//! sequence on which another policy beats LRU.
 
 use faultline_model::caching::Rule;
 use faultline_model::caching::cold_start::EMPTIED_S;
@@ -9,7 +10,8 @@ use super::strings;
 use crate::lab_kit::challenges::Condition;
 use crate::platform::query_values::parse_choice;
 
-/// Marks one condition; none that this lab does not know. Of a run that shows something else, none is met.
+/// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid. A condition on the
+/// results of a different view is not met.
 pub fn condition(name: &str, value: &str, config: &CacheConfig, run: &CacheRun) -> Option<Condition> {
     let number = value.parse::<u32>().ok();
     let morning = match run {

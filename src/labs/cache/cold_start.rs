@@ -1,7 +1,8 @@
-//! The picture of the morning: readers, the cache as a shelf, the database with its queue, and below them the share of
-//! readers who are answered, second by second.
+//! Visualisation of a cold start: the clients, the cache, the database with its queue, and a chart of the share of
+//! requests answered in time in each second.
 //!
-//! A square stands for requests: solid while somebody waits for the answer, crossed out once nobody does.
+//! A square represents a number of requests. It is solid while the clients are waiting and crossed out once they have
+//! timed out.
 
 use faultline_model::caching::cold_start::{EMPTIED_S, END_S, MorningOutcome, Second};
 use faultline_model::tick::Tick;
@@ -13,26 +14,26 @@ use super::strings;
 use crate::viz::avatar::{Mood, face};
 use crate::viz::primitives::{label, squares};
 
-/// A box by its left upper corner, width and height.
+/// A rectangle: left, top, width and height.
 type Frame = [i32; 4];
 
-/// Where things stand.
+/// Positions of the visualisation's elements, in SVG units.
 struct Layout {
     size: [i32; 2],
-    /// The readers, and how large one is drawn, in hundredths.
+    /// Position of the client avatar. `scale` is its size in per cent.
     reader: [i32; 2],
     scale: i32,
     cache: Frame,
-    /// Where the queue ends at the database, its columns and rows.
+    /// Top right corner of the database queue. `cells` is its size in columns and rows.
     queue: [i32; 2],
     cells: [i32; 2],
     database: Frame,
-    /// The height at which requests travel.
+    /// Y coordinate along which requests travel.
     lane: i32,
-    /// A card with its gap. The shelf has as many columns as fit.
+    /// Size of a square including its gap. The cache has as many columns as fit.
     pitch: i32,
     chart: Frame,
-    /// How many seconds a point of the chart stands for.
+    /// Seconds per point of the chart.
     step: u32,
 }
 
@@ -64,7 +65,7 @@ const NARROW: Layout = Layout {
     step: 5,
 };
 
-/// A moment of the morning.
+/// State of the cold start at one instant.
 struct Moment<'a> {
     config: &'a CacheConfig,
     run: &'a MorningOutcome,
@@ -73,7 +74,7 @@ struct Moment<'a> {
     layout: &'static Layout,
 }
 
-/// The picture at a time. Requests move while it is playing.
+/// Renders the cold start at time `at`. Requests are animated while `is_playing`.
 pub fn picture(config: &CacheConfig, run: &MorningOutcome, at: Tick, is_narrow: bool, is_playing: bool) -> Html {
     let layout = if is_narrow { &NARROW } else { &WIDE };
     let moment = Moment { config, run, at, second: second_at(run, at), layout };
@@ -96,7 +97,7 @@ fn frame([x, y, width, height]: Frame, class: &'static str) -> Html {
     html! { <rect {class} {x} {y} {width} {height} rx="3" /> }
 }
 
-/// Strokes through such squares: what nobody waits for is crossed out.
+/// Returns a path that crosses out the squares at `corners`, to mark timed-out requests.
 fn strokes(corners: &mut dyn Iterator<Item = [i32; 2]>, size: i32) -> String {
     corners.map(|[x, y]| format!("M{x} {}l{size}-{size}", y + size)).collect()
 }
@@ -106,7 +107,8 @@ impl Moment<'_> {
         self.layout.pitch - 4
     }
 
-    /// The ways of the requests. Of those that the cache gets, only its misses travel on, so they are further apart.
+    /// Renders the request lanes. Only misses continue from the cache to the database, so they are spaced further
+    /// apart.
     fn lanes(&self) -> Html {
         let Layout { reader, cache, database, lane, pitch, .. } = *self.layout;
         let n_missed = self.second.asked - self.second.hits;
@@ -121,7 +123,7 @@ impl Moment<'_> {
         let way = |(at, (from, to, apart)): (usize, (i32, i32, u32))| {
             let length = (to - from).max(0);
             let d = format!("M{from} {lane}h{length}");
-            // The way from one request to the next is two hundred units, so that one movement suits all.
+            // Normalise the spacing of requests to 200 path units, so that one CSS animation fits every lane.
             let units = (length as u32 * 200 / apart.max(1)).max(1);
             let card = (self.card() as u32 * 200 / apart.max(1)).max(1);
             let is_empty = at == 1 && n_missed == 0;
@@ -152,7 +154,7 @@ impl Moment<'_> {
         }
     }
 
-    /// The shelf: each place stands for an equal part of the room.
+    /// Renders the cache as a grid in which each slot is an equal share of its capacity.
     fn cache(&self) -> Html {
         let Layout { cache, pitch, .. } = *self.layout;
         let [x, y, width, height] = cache;
@@ -173,7 +175,7 @@ impl Moment<'_> {
         }
     }
 
-    /// How many requests a card of the queue stands for: a round number, the same all morning.
+    /// Returns the number of requests per square in the queue: a round number that is constant over the run.
     fn unit(&self) -> u32 {
         let [columns, rows] = self.layout.cells;
         let most = self.run.seconds.iter().map(|second| second.waiting).max().unwrap_or_default();
@@ -190,7 +192,7 @@ impl Moment<'_> {
         (self.n_cards() + rows - 1) / rows
     }
 
-    /// What waits at the database; the next one stands beside it.
+    /// Renders the database queue, with its head next to the database.
     fn queue(&self) -> Html {
         let Layout { queue: [right, top], cells: [_, rows], pitch, .. } = *self.layout;
         let (n, unit) = (self.n_cards(), self.unit());
@@ -232,18 +234,19 @@ impl Moment<'_> {
         }
     }
 
-    /// Where a second stands in the chart, and a share of the readers in thousandths.
+    /// Maps a second to its x coordinate in the chart.
     fn x(&self, second: u32) -> i32 {
         let [left, _, width, _] = self.layout.chart;
         left + width * second as i32 / END_S as i32
     }
 
+    /// Maps a share of requests, in thousandths, to its y coordinate in the chart.
     fn y(&self, permille: u32) -> i32 {
         let [_, top, _, height] = self.layout.chart;
         top + height - height * permille as i32 / 1_000
     }
 
-    /// A line over the seconds that have passed.
+    /// Returns the path of `field` as a share of all requests, up to the playhead.
     fn line(&self, part: fn(&Second) -> u32) -> String {
         let n_passed = (self.at.0 / Tick::SECOND.0) as usize;
         let passed = &self.run.seconds[..n_passed.clamp(1, self.run.seconds.len())];
@@ -292,14 +295,14 @@ impl Moment<'_> {
         }
     }
 
-    /// The names of the lines, beside the playhead: ahead of it, or behind where there is no room.
+    /// Labels the lines next to the playhead: to its right, or to its left near the end of the chart.
     fn names(&self, now: u32) -> Html {
         let Second { asked, hits, in_time, .. } = *self.second;
         let permille = |part: u32| (u64::from(part) * 1_000 / u64::from(asked.max(1))) as u32;
         let is_late = now > END_S * 6 / 10;
         let (x, class) = if is_late { (self.x(now) - 8, "end") } else { (self.x(now) + 8, "start") };
         let name = |part: u32, caption: &'static str| label(class, [x, self.y(permille(part)) + 18], caption);
-        // Where nearly all answers are the cache's, the lines are one.
+        // The two lines overlap when nearly all answers are cache hits.
         let is_apart = permille(in_time - hits) > 100;
         html! {
             <g>

@@ -1,10 +1,11 @@
-//! The cache lab: what a cache spares the database behind it, which rule spares most, and what happens when the cache
-//! is empty.
+//! Caching lab: hit ratios, cache eviction policies (LRU, FIFO, CLOCK, SIEVE, S3-FIFO, LFU), TTL expiry, and the cache
+//! stampede (thundering herd) that overloads the database after a cold start.
 //!
-//! `settings` are what a link carries, and `run` puts it to the model. A visit looks at one of three things: the
-//! `morning` on which the cache is emptied, the `rules` side by side, or a few requests one by one (`steps`). Each of
-//! them has a picture. `film` lets a playhead move through the morning, `words` says what came of it all, and
-//! `challenge` marks goals. The `view` puts the page together; the `panels` stand below the picture.
+//! `settings` maps the configuration to the query string, and `run` runs the model. There are three views, each with
+//! its own visualisation: `cold_start` (the cache is flushed under load), `policies` (hit ratios side by side) and
+//! `steps` (a few requests, one at a time). `timeline` is the playback index of the cold start, `strings` holds the UI
+//! strings and `challenge` checks goals. `view` assembles the page, and `tabs` shows the `panels` below the
+//! visualisation.
 
 mod challenge;
 mod cold_start;
@@ -30,7 +31,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::CACHE;
 
-/// The lab's code.
+/// The lab's descriptor.
 pub const EXHIBIT: Exhibit = Exhibit {
     lab: LAB,
     keys: &lockable::<_, { n_lockable(CacheConfig::SETTINGS) }>(CacheConfig::SETTINGS),
@@ -49,10 +50,10 @@ pub const EXHIBIT: Exhibit = Exhibit {
 
 later! { pub static PICTURE: PictureQuery = cache_picture::cache_still(still); }
 
-/// The picture of a scenario, to look at.
+/// Renders the static visualisation for a query.
 fn still(shown: &PictureQuery) -> Html {
     let config = CacheConfig::from_query(&shown.query).0;
-    // A lesson draws its figure again whenever the page changes.
+    // Cache the run, because a lesson re-renders its figures whenever the page changes.
     let run = DRAWN.with(|newest| newest.of(&config.scenario(), CacheRun::of));
     view::picture(&config, &run, config.at, shown.room.is_narrow, false)
 }
@@ -61,7 +62,7 @@ thread_local! {
     static DRAWN: Newest<CacheConfig, CacheRun> = const { Newest::none() };
 }
 
-/// What can be hidden: the parts of the page by their class, each with its heading.
+/// Sections that an embed can hide, as (CSS class, heading).
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
     ("beside", strings::BESIDE),

@@ -1,4 +1,5 @@
-//! The panels below the picture: hits over size, figures with their formulae, entries that expire, further settings.
+//! Tab contents of the caching lab: hit ratio by cache size, metrics with their formulae, TTL expiry and further
+//! settings.
 
 use faultline_model::caching::Rule;
 use faultline_model::caching::cold_start::{END_S, MorningOutcome, PATIENCE_US};
@@ -18,7 +19,7 @@ use crate::ui::table::{Row, head, row, table};
 use crate::ui::widgets::{hint, nothing, panel, paragraph, status};
 use crate::viz::chart::{Axis, Chart, Series, chart};
 
-/// Hits over the room in the cache, for a few rules.
+/// Renders the chart of hit ratio against cache size for a few policies.
 pub fn by_size(of: &CacheVisit) -> Html {
     let bar = jobs::bar(&of.sizing, &WORK);
     let sized = of.sized.as_ref().and_then(|done| match &done.run {
@@ -52,7 +53,7 @@ fn curves(config: &CacheConfig, counted: &[Counted], of: &CacheVisit) -> Html {
     })
 }
 
-/// What came of the run, in numbers.
+/// Renders the metrics of the run.
 pub fn figures(of: &CacheVisit) -> Html {
     let config = &of.shown;
     let parts = match &of.done.run {
@@ -77,7 +78,7 @@ pub fn figures(of: &CacheVisit) -> Html {
     panel("figures", strings::FIGURES, parts)
 }
 
-/// How long a request would wait at the database, over the morning.
+/// Renders the chart of queueing delay at the database during the cold start.
 fn queue(config: &CacheConfig, run: &MorningOutcome, is_narrow: bool) -> Html {
     let wait = |waiting: u32| f64::from(waiting) / f64::from(config.capacity);
     let points: Vec<(f64, f64)> =
@@ -102,7 +103,7 @@ fn queue(config: &CacheConfig, run: &MorningOutcome, is_narrow: bool) -> Html {
     })
 }
 
-/// A key with a time to live.
+/// Renders the calculator for a key with a time to live (TTL).
 pub fn expiry(of: &CacheVisit) -> Html {
     let fields = fields(&of.session, "inline", &["every", "ttl"]);
     panel(
@@ -112,7 +113,7 @@ pub fn expiry(of: &CacheVisit) -> Html {
     )
 }
 
-/// Settings that are needed more rarely. Those that stand beside the picture are not repeated.
+/// Renders the less common settings, omitting those shown beside the visualisation.
 pub fn more(session: &Session<CacheConfig>) -> Html {
     use super::settings::View;
     let keys: &[&str] = match session.config.view {

@@ -1,4 +1,4 @@
-//! The picture of the rules: what each of them answers of a hundred requests, and what it leaves to the database.
+//! Bar chart comparing eviction policies by their hits and misses per 100 requests.
 
 use faultline_model::caching::Rule;
 use faultline_model::caching::hits::Counted;
@@ -9,9 +9,9 @@ use super::strings;
 const ROW: i32 = 44;
 const TOP: i32 = 44;
 
-/// The picture; the chosen rule stands out.
+/// Renders the chart, highlighting the selected policy.
 pub fn picture(rules: &[Counted], chosen: Rule, is_narrow: bool) -> Html {
-    // A card stands for two of a hundred requests, on a phone for four.
+    // A square represents 2 % of the requests, or 4 % on a narrow viewport.
     let (width, left, pitch, per_card) = if is_narrow { (360, 96, 8, 4) } else { (900, 140, 13, 2) };
     let height = TOP + ROW * rules.len() as i32 + 6;
     let row = |(at, counted): (usize, &Counted)| {

@@ -1,4 +1,4 @@
-//! The run of a configuration: what the visit looks at, as one piece of work.
+//! Runs the caching model for the selected view, as a resumable job.
 
 use faultline_model::caching::Rule;
 use faultline_model::caching::cold_start::{self, MorningOutcome, Running, Second};
@@ -10,30 +10,30 @@ use faultline_model::tick::Tick;
 
 use super::settings::{CacheConfig, View};
 
-/// So many requests show a hundredth of a percent of hits, and rules that count have learned by then.
+/// Enough requests to resolve the hit ratio to 0.01 % and for frequency-based policies to warm up.
 pub const N_REQUESTS: u32 = 1_000_000;
-/// The rooms of the chart over sizes, in hundredths of all keys.
+/// Cache sizes in the chart of hit ratio by size, in per cent of all keys.
 pub const SIZES_PERCENT: [u32; 7] = [1, 2, 5, 10, 20, 50, 100];
-/// The site is well in a second if it answers so many of a hundred readers in time.
+/// A second is healthy if at least this percentage of requests is answered in time.
 const WELL_PERCENT: u32 = 99;
 
-/// What came of a configuration.
+/// Result of a run, depending on the view.
 #[derive(Debug, Clone, PartialEq)]
 pub enum CacheRun {
     Morning(MorningOutcome),
-    /// Each rule, in the order of [`Rule::ALL`].
+    /// Hit counts of each policy, in the order of [`Rule::ALL`].
     Rules(Vec<Counted>),
-    /// Each rule on the typed requests, in the same order.
+    /// Each policy's handling of the typed requests, in the same order.
     Steps(Vec<Vec<Asked>>),
 }
 
 impl CacheRun {
-    /// The whole run at once.
+    /// Runs the job to completion.
     pub fn of(config: &CacheConfig) -> CacheRun {
         job::run(working(config, N_REQUESTS)).run
     }
 
-    /// A short name of all that was counted.
+    /// Returns a short hash of all counts in the run.
     pub fn fingerprint(&self) -> String {
         let mut hash = Fnv1a::default();
         let mut take = |numbers: &[u32]| numbers.iter().for_each(|number| hash.word((*number).into()));
@@ -55,13 +55,13 @@ impl CacheRun {
     }
 }
 
-/// A run with what it was made from.
+/// A run together with the configuration that produced it.
 pub struct Done {
     pub config: CacheConfig,
     pub run: CacheRun,
 }
 
-/// The work of a run, in which the rules get so many requests.
+/// Creates the job for a configuration. `n_requests` is the number of requests in the policy comparison.
 pub fn working(config: &CacheConfig, n_requests: u32) -> Working {
     let job = match config.view {
         View::Morning => Step::Morning(Box::new(cold_start::run_at(config.site(), config.per_s))),
@@ -77,7 +77,7 @@ pub fn working(config: &CacheConfig, n_requests: u32) -> Working {
     Working { config: config.clone(), job }
 }
 
-/// The work of the chart over sizes: four rules, each with room for a hundredth of all keys and more.
+/// Creates the job for the chart of hit ratio by size: four policies, each at all of [`SIZES_PERCENT`].
 pub fn sizing(config: &CacheConfig) -> Working {
     let rooms = SIZES_PERCENT.map(|percent| (config.n_keys * percent / 100).max(1));
     let caches = compared(config.rule).into_iter().flat_map(|rule| rooms.map(|room| (rule, room))).collect();
@@ -85,13 +85,14 @@ pub fn sizing(config: &CacheConfig) -> Working {
     Working { config: config.clone(), job }
 }
 
-/// The rules of the chart over sizes: the chosen one, or SIEVE, between those that everybody knows and the best one.
+/// Returns the policies in the chart of hit ratio by size: LRU, FIFO, the selected one (SIEVE if that is LRU or FIFO)
+/// and Bélády's optimum.
 pub fn compared(chosen: Rule) -> [Rule; 4] {
     let own = if matches!(chosen, Rule::Lru | Rule::Fifo) { Rule::Sieve } else { chosen };
     [Rule::Lru, Rule::Fifo, own, Rule::Belady]
 }
 
-/// A run in the making.
+/// Resumable job that computes a [`FinishedRun`].
 pub struct Working {
     config: CacheConfig,
     job: Step,
@@ -124,19 +125,19 @@ impl Job for Working {
     }
 }
 
-/// What happened in the second up to a time.
+/// Returns the statistics of the second that contains `at`, or of the last second.
 pub fn second_at(run: &MorningOutcome, at: Tick) -> &Second {
     let second = (at.0 / Tick::SECOND.0) as usize;
     &run.seconds[second.min(run.seconds.len() - 1)]
 }
 
-/// Whether nearly all readers of a second are answered in time.
+/// Returns whether nearly all requests in a second were answered in time.
 pub fn is_well(second: &Second) -> bool {
     second.in_time * 100 >= second.asked * WELL_PERCENT
 }
 
-/// The first second in which readers are not answered, and the first one from which on all are again; none if that
-/// never comes.
+/// Returns the first unhealthy second and the second of lasting recovery, if the site recovers. Returns `None` if there
+/// is no outage.
 pub fn trouble(run: &MorningOutcome) -> Option<(u32, Option<u32>)> {
     let first = run.seconds.iter().position(|second| !is_well(second))?;
     let last = run.seconds.iter().rposition(|second| !is_well(second))?;

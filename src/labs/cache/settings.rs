@@ -1,4 +1,4 @@
-//! What a run of the lab depends on, a row a setting.
+//! Settings of the caching lab and their query-string encoding.
 
 use faultline_model::caching::Rule;
 use faultline_model::caching::cold_start::{Cures, END_S, Site};
@@ -16,12 +16,11 @@ use crate::platform::query::shortened;
 use crate::platform::query_values::{Choices, parse_count};
 
 const N_KEYS_MAX: u32 = 100_000;
-/// The greatest exponent of Zipf's law, in hundredths.
+/// Maximum Zipf exponent, in hundredths.
 pub const ZIPF_MAX: u16 = 150;
-/// How many requests can be typed, and how long a name may be.
+/// Maximum number of typed requests. `NAME_MAX` is the maximum length of a key's name.
 const TYPED_MAX: usize = 40;
 const NAME_MAX: usize = 3;
-/// The end of the run.
 pub const END: Tick = Tick(END_S as u64 * Tick::SECOND.0);
 
 const VIEWS: Choices<View> = &[("morning", View::Morning), ("rules", View::Rules), ("steps", View::Steps)];
@@ -35,7 +34,7 @@ pub const RULES: Choices<Rule> = &[
 ];
 const HABITS: Choices<Habit> = &[("stay", Habit::Stay), ("change", Habit::Change), ("scan", Habit::Scan)];
 
-// The numbers at which sliders stop that have too many for a step each.
+// Stops of sliders whose range is too large for steps of one.
 const KEYS: &[u32] = &[100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000];
 const ROOMS: &[u32] = &[
     1, 10, 20, 50, 100, 200, 300, 500, 700, 1_000, 1_500, 2_000, 3_000, 4_000, 5_000, 6_000, 7_000, 8_000, 9_000,
@@ -46,49 +45,48 @@ const CAPACITY_RANGE: [u32; 2] = [10, 10_000];
 const HITS_MAX: u8 = 99;
 const BUSY_DEFAULT: u8 = 80;
 
-/// What a visit looks at.
+/// The lab's three views.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum View {
-    /// The morning on which the cache is emptied.
+    /// The cache is flushed under load.
     Morning,
-    /// All rules on the same requests.
+    /// All eviction policies on the same requests.
     Rules,
-    /// A few requests, one by one.
+    /// A few requests, one at a time.
     Steps,
 }
 
-/// The lab's configuration.
 #[derive(Debug, Clone, PartialEq)]
 pub struct CacheConfig {
     pub view: View,
-    /// Any but Bélády's, which nobody can use.
+    /// The eviction policy. Never Bélády's, which needs to know future requests.
     pub rule: Rule,
     pub n_keys: u32,
-    /// The exponent of Zipf's law in hundredths, up to [`ZIPF_MAX`].
+    /// Zipf exponent in hundredths, up to [`ZIPF_MAX`].
     pub zipf: u16,
     pub habit: Habit,
-    /// For so many keys; what `hits` need, if somebody has said how many there are.
+    /// Cache capacity in keys. Derived from `hits` if that is set.
     pub room: u32,
-    /// Of a hundred requests, how many the warm cache answers.
+    /// Hit ratio of the warm cache in per cent, if the user entered one.
     pub hits: Option<u8>,
-    /// How many requests the database answers in a second.
+    /// Database capacity in requests per second.
     pub capacity: u32,
-    /// How busy it is while the cache is warm, in percent, unless it follows from `per_s`.
+    /// Database utilisation with a warm cache, in per cent. Ignored if `per_s` is set.
     pub busy: u8,
-    /// Readers a second, if somebody has brought her own.
+    /// Arrival rate in requests per second, if the user entered one.
     pub per_s: Option<u32>,
     pub cures: Cures,
-    /// The requests that are looked at one by one: short names with spaces between them.
+    /// Requests for the step-through view: short key names separated by spaces.
     pub typed: String,
-    /// The room of the cache that gets them.
+    /// Cache capacity in the step-through view.
     pub places: u8,
-    /// A key that expires: how often it is read, and how long it stays.
+    /// Interval between reads of the key in the TTL calculator.
     pub every: Tick,
     pub time_to_live: Tick,
     pub seed: u64,
-    /// Where the playhead stands.
+    /// Playhead position.
     pub at: Tick,
-    /// The fingerprint of the run that whoever shared the link saw.
+    /// Fingerprint of the run at the time its URL was shared.
     pub trace: Option<String>,
 }
 
@@ -118,18 +116,18 @@ impl Default for CacheConfig {
 }
 
 impl CacheConfig {
-    /// Who asks for what.
+    /// Returns the request workload.
     pub fn workload(&self) -> Workload {
         Workload { n_keys: self.n_keys, zipf: self.zipf, habit: self.habit, seed: self.seed }
     }
 
-    /// The cache with the database behind it.
+    /// Returns the model of the cache and its backing database.
     pub fn site(&self) -> Site {
         let CacheConfig { rule, room, capacity, busy: busy_percent, cures, .. } = *self;
         Site { workload: self.workload(), rule, room, capacity, busy_percent, cures }
     }
 
-    /// Changes who asks for what. The cache keeps its share of hits, if that was said, and not its room.
+    /// Changes the workload. If the user entered a hit ratio, resizes the cache to preserve it.
     pub fn set_workload(&mut self, change: impl FnOnce(&mut CacheConfig)) {
         change(self);
         self.set_hits(self.hits);
@@ -142,13 +140,13 @@ impl CacheConfig {
         }
     }
 
-    /// Of a hundred requests, how many the warm cache answers; by the formula for LRU if nobody has said it.
+    /// Returns the warm hit ratio in per cent: the user's figure, or else the estimate for LRU.
     pub fn hits_percent(&self) -> u8 {
         let share = || hit_share(Rule::Lru, self.room, self.n_keys, self.zipf).unwrap_or_default();
         self.hits.unwrap_or_else(|| ((share() * 100.0 + 0.5) as u8).min(HITS_MAX))
     }
 
-    /// The typed names, each with its number by first appearance.
+    /// Returns the distinct typed names in order of first appearance, and the requests as indices into them.
     pub fn requests(&self) -> (Vec<&str>, Vec<u32>) {
         let mut names: Vec<&str> = Vec::new();
         let number = |name| {
@@ -162,7 +160,7 @@ impl CacheConfig {
         (names, numbers)
     }
 
-    /// All that the run depends on, and nothing else: what the view does not look at is as by default.
+    /// Returns the configuration with every setting that does not affect the current view's run reset to its default.
     pub fn scenario(&self) -> CacheConfig {
         let (own, alike) = (self.clone(), CacheConfig { view: self.view, ..CacheConfig::default() });
         match self.view {
@@ -293,7 +291,7 @@ fn show_hits(hits: &Option<u8>) -> String {
     hits.map(|hits| hits.to_string()).unwrap_or_default()
 }
 
-/// An exponent of Zipf's law, as it is typed.
+/// Formats a Zipf exponent given in hundredths.
 pub fn show_zipf(hundredths: &u16) -> String {
     format!("{}.{:02}", hundredths / 100, hundredths % 100)
 }
@@ -305,7 +303,7 @@ fn parse_zipf(text: &str) -> Result<u16, String> {
     u16::try_from(hundredths).ok().filter(|it| *it <= ZIPF_MAX).ok_or_else(wrong)
 }
 
-/// Reads names with spaces or commas between them.
+/// Parses key names separated by spaces or commas.
 fn parse_typed(text: &str) -> Result<String, String> {
     let names: Vec<&str> = text.split([' ', ',']).filter(|name| !name.is_empty()).collect();
     let is_name = |name: &&str| name.len() <= NAME_MAX && name.bytes().all(|c| c.is_ascii_alphanumeric());

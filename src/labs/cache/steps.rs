@@ -1,4 +1,4 @@
-//! The picture of a few requests: a column each, with what the cache holds after it.
+//! Step-through visualisation of an eviction policy: one column per request, showing the cache contents after it.
 
 use faultline_model::caching::Rule;
 use faultline_model::caching::step_through::Asked;
@@ -9,10 +9,10 @@ use super::strings;
 const CELL: i32 = 36;
 const LEFT: i32 = 14;
 const TOP: i32 = 34;
-/// Between what is asked for and the cache, and between two rows of requests.
+/// Gap between a request and the cache contents, and between rows of requests.
 const GAP: i32 = 12;
 
-/// The picture of what a rule does with requests for photos of these names.
+/// Renders how a policy handles a sequence of requests. `names` labels the keys.
 pub fn picture(names: &[&str], rule: Rule, asked: &[Asked], is_narrow: bool) -> Html {
     let per_row = if is_narrow { 9 } else { asked.len().clamp(16, 24) };
     let n_places = asked.first().map_or(1, |asked| asked.places.len()) as i32;

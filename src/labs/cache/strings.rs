@@ -1,4 +1,4 @@
-//! All words of the lab: labels, what the pictures say, and the report.
+//! UI strings of the caching lab: labels, descriptions of the visualisations and the text report.
 
 use faultline_model::caching::Rule;
 use faultline_model::caching::cold_start::{EMPTIED_S, MorningOutcome, Second};
@@ -38,7 +38,7 @@ pub const SEED: &str = "Seed";
 pub const MORE: &str = "Settings";
 pub const RESET: &str = "Start over";
 
-// --- Parts of the page
+// --- Page sections
 
 pub const STAGE: &str = "Readers, cache and database";
 pub const BY_SIZE: &str = "Hits by size";
@@ -58,7 +58,7 @@ pub fn view(view: View) -> &'static str {
     }
 }
 
-/// A rule with what it throws out.
+/// Describes an eviction policy by what it evicts.
 pub fn rule(rule: Rule) -> &'static str {
     match rule {
         Rule::Fifo => "what came in first (FIFO)",
@@ -71,7 +71,7 @@ pub fn rule(rule: Rule) -> &'static str {
     }
 }
 
-/// A rule by its name.
+/// Returns the short name of an eviction policy.
 pub fn short(rule: Rule) -> &'static str {
     match rule {
         Rule::Fifo => "FIFO",
@@ -94,12 +94,12 @@ pub fn habit(habit: Habit) -> &'static str {
 
 // --- Numbers
 
-/// Millionths as a percentage with one decimal.
+/// Formats millionths as a percentage with one decimal.
 pub fn percent(ppm: u32) -> String {
     format!("{}\u{a0}%", fixed(f64::from(ppm) / 10_000.0, 1))
 }
 
-/// A part as a whole percentage, cut off: not all is never 100 %.
+/// Formats a ratio as a whole percentage. Rounds down, so that 100 % always means all.
 pub fn whole_percent(part: u32, all: u32) -> String {
     format!("{}\u{a0}%", u64::from(part) * 100 / u64::from(all.max(1)))
 }
@@ -108,12 +108,12 @@ fn share(share: f64) -> String {
     format!("{}\u{a0}%", fixed(share * 100.0, 1))
 }
 
-/// A time of the run: `45 s`.
+/// Formats a time in whole seconds: `45 s`.
 pub fn seconds(at: Tick) -> String {
     format!("{}\u{a0}s", at.0 / Tick::SECOND.0)
 }
 
-// --- The morning
+// --- Cold start
 
 pub const READERS: &str = "Readers";
 pub const CACHE: &str = "Cache";
@@ -124,27 +124,27 @@ pub const NO_ANSWER: &str = "no answer";
 pub const HITS: &str = "by the cache";
 pub const EMPTIED: &str = "emptied";
 
-/// `1,040 a second`.
+/// Formats a request rate: `1,040 a second`.
 pub fn rate(rate: u32) -> String {
     format!("{} a second", grouped(rate.into()))
 }
 
-/// `up to 300 a second`.
+/// Formats the database's capacity: `up to 300 a second`.
 pub fn capacity(capacity: u32) -> String {
     format!("up to {} a second", grouped(capacity.into()))
 }
 
-/// `holds 434 of 2,000`.
+/// Formats the cache's occupancy: `434 of 2,000 photos`.
 pub fn filled(cached: u32, room: u32) -> String {
     format!("{} of {} photos", grouped(cached.into()), grouped(room.into()))
 }
 
-/// How many requests a card in the queue stands for.
+/// Returns the legend that says how many requests a square in the queue represents.
 pub fn card(unit: u32) -> String {
     format!("a square is {} requests", grouped(unit.into()))
 }
 
-/// How many requests wait at the database.
+/// Describes the length of the database queue.
 pub fn waiting(second: &Second) -> String {
     match (second.waiting, second.stale) {
         (0, _) => "nothing waits".to_owned(),
@@ -154,7 +154,7 @@ pub fn waiting(second: &Second) -> String {
     }
 }
 
-/// A moment in a sentence.
+/// Describes the visualisation at time `at`.
 pub fn now(run: &MorningOutcome, at: Tick) -> String {
     let second = second_at(run, at);
     format!(
@@ -166,7 +166,7 @@ pub fn now(run: &MorningOutcome, at: Tick) -> String {
     )
 }
 
-/// What somebody's database gets, with a full and with an empty cache.
+/// Describes the database load for the user's own figures, with a warm and with a cold cache.
 pub fn follows(config: &CacheConfig) -> Follows {
     let load = config.per_s.unwrap_or_default();
     let misses = (load * u32::from(100 - config.hits_percent())).div_ceil(100);
@@ -179,13 +179,13 @@ pub fn follows(config: &CacheConfig) -> Follows {
     Follows { figure, is_bad: config.capacity < load, rest }
 }
 
-// The promises of a site.
+// --- Guarantees
 
 pub const WARM: &str = "The cache spares the database most requests";
 pub const ANSWERED: &str = "All readers are answered";
 pub const RECOVERS: &str = "The site recovers by itself";
 
-/// What the warm cache spares the database.
+/// Describes the database load with a warm cache.
 pub fn spared(config: &CacheConfig, run: &MorningOutcome) -> String {
     let reach = u64::from(run.rate) * u64::from(1_000_000 - run.warm_ppm) / 1_000_000;
     format!(
@@ -196,7 +196,7 @@ pub fn spared(config: &CacheConfig, run: &MorningOutcome) -> String {
     )
 }
 
-/// Whether readers are left without an answer.
+/// Says how many requests were not answered in time.
 pub fn answered(run: &MorningOutcome) -> String {
     let left = run.seconds.iter().map(|second| u64::from(second.asked - second.in_time)).sum::<u64>();
     match trouble(run) {
@@ -205,7 +205,7 @@ pub fn answered(run: &MorningOutcome) -> String {
     }
 }
 
-/// Whether all is well again after the cache was emptied.
+/// Says whether and when the site recovers from the flush.
 pub fn recovers(run: &MorningOutcome) -> String {
     let last = run.seconds[run.seconds.len() - 1];
     match trouble(run) {
@@ -222,23 +222,23 @@ fn since_emptied(second: u32) -> u32 {
     second.saturating_sub(EMPTIED_S)
 }
 
-// --- The rules
+// --- Eviction policies
 
 pub const RULES_SAID: &str = "Solid: answered by the cache. Hollow: goes on to the database.";
-/// The same for a phone.
+/// Shorter legend for narrow viewports.
 pub const RULES_SHORT: &str = "Solid: answered by the cache.";
 pub const RULES_COLUMNS: [&str; 4] = ["Rule", "Hits", "Formula", "Of 1,000 requests, the database gets"];
 pub const FORMULAS: &str = "The formulas are Che’s approximation for LRU and FIFO, and the sum of the most popular photos for LFU. They \
      hold while the favourites stay the same.";
 
-/// All rules in a sentence.
+/// Lists the hit ratio of each policy in one sentence.
 pub fn rules(counted: &[Counted]) -> String {
     let one = |counted: &Counted| format!("{} {}", short(counted.rule), percent(counted.ppm()));
     let all: Vec<String> = counted.iter().map(one).collect();
     format!("Hits of each rule: {}.", all.join(", "))
 }
 
-/// What the chosen rule leaves to the database, beside LRU.
+/// Compares the misses of the selected policy with LRU's, or with the optimum's if LRU is selected.
 pub fn least(rules: &[Counted], chosen: Rule) -> String {
     let of = |rule: Rule| rules.iter().find(|counted| counted.rule == rule).map(missed).unwrap_or_default();
     let other = if chosen == Rule::Lru { Rule::Belady } else { Rule::Lru };
@@ -251,7 +251,7 @@ pub fn least(rules: &[Counted], chosen: Rule) -> String {
     )
 }
 
-/// A row of [`RULES_COLUMNS`] without its name.
+/// Returns a row of [`POLICIES_COLUMNS`] without its first cell.
 pub fn rule_cells(config: &CacheConfig, counted: &Counted) -> Vec<String> {
     let mean = counted_share(counted);
     let formula = closed(config, counted.rule).map_or_else(|| "–".to_owned(), share);
@@ -263,7 +263,7 @@ fn missed(counted: &Counted) -> String {
     ((1_000_500 - counted.ppm()) / 1_000).to_string()
 }
 
-/// The formula for a rule, where it holds.
+/// Returns the closed-form hit ratio of a policy, if there is one. It requires key popularity to be stationary.
 fn closed(config: &CacheConfig, rule: Rule) -> Option<f64> {
     if config.habit != Habit::Stay {
         return None;
@@ -278,16 +278,16 @@ pub const SIZES_SAID: &str =
 pub const SIZES_HINT: &str =
     "The vertical line is the room that you chose. “Best possible” knows all requests to come.";
 
-// --- Own requests
+// --- Step-through view
 
 pub const HIT: &str = "hit";
 
-/// How the chosen rule did, in a sentence.
+/// Summarises a policy's hits on the typed requests.
 pub fn steps(rule: Rule, asked: &[Asked]) -> String {
     format!("{}: {} of {} requests are hits.", short(rule), n_hits(asked), asked.len())
 }
 
-/// The chosen rule beside the best possible one.
+/// Compares a policy's hits with those of Bélády's optimum.
 pub fn best_of(rule: Rule, all: &[Vec<Asked>]) -> String {
     let hits = |rule: Rule| all.get(rule as usize).map_or(0, |asked| n_hits(asked));
     format!(
@@ -306,20 +306,20 @@ pub const STEPS_COLUMNS: [&str; 2] = ["Rule", "Hits"];
 pub const STEPS_HINT: &str = "Read it from left to right. On top is the photo that is asked for, and below it what the cache holds then. \
      Solid: it was there. Framed: it has just come in.";
 
-// --- Figures
+// --- Metrics
 
 pub const QUEUE_X: &str = "Time, s";
 pub const QUEUE_Y: &str = "Wait at the database, s";
 pub const QUEUE_SERIES: &str = "A new request would wait";
 pub const PATIENCE: &str = "Readers leave after";
 
-/// What the chart of the queue shows.
+/// Describes the chart of queueing delay.
 pub fn queue_said(config: &CacheConfig, run: &MorningOutcome) -> String {
     let longest = run.seconds.iter().map(|second| second.waiting).max().unwrap_or_default();
     format!("The longest wait at the database is {}\u{a0}s. Readers leave after one second.", longest / config.capacity)
 }
 
-/// The rule of thumb for an empty cache.
+/// States the rule of thumb that a cold cache is safe if the database can carry the entire load.
 pub fn whole_load(config: &CacheConfig, run: &MorningOutcome) -> String {
     let (all, can) = (grouped(run.rate.into()), grouped(config.capacity.into()));
     match run.rate <= config.capacity {
@@ -336,7 +336,7 @@ pub fn whole_load(config: &CacheConfig, run: &MorningOutcome) -> String {
 pub const EXPIRY_SAID: &str = "Each miss is followed by one time to live of hits. If λ is the number of reads a second and T the time to \
      live, λT / (1 + λT) of the reads are hits.";
 
-/// How often an entry that expires is hit.
+/// Describes the hit ratio of an entry with a TTL, by formula and by simulation.
 pub fn expiry(config: &CacheConfig) -> String {
     let CacheConfig { every, time_to_live, seed, .. } = *config;
     let counted = expiring_counted(every, time_to_live, seed);
@@ -350,7 +350,7 @@ pub fn expiry(config: &CacheConfig) -> String {
 
 // --- The report
 
-/// The outcome as lines of text; what evidence is held against.
+/// Formats the outcome as plain text. Evidence in the content files is checked against this report.
 pub fn report(config: &CacheConfig, run: &CacheRun) -> String {
     let mut lines = match run {
         CacheRun::Morning(run) => morning_lines(config, run),
@@ -358,7 +358,7 @@ pub fn report(config: &CacheConfig, run: &CacheRun) -> String {
         CacheRun::Steps(rules) => step_lines(config, rules),
     };
     lines.push(expiry(config));
-    // Authors write plain spaces.
+    // Content files use ordinary spaces.
     lines.join("\n").replace('\u{a0}', " ")
 }
 
@@ -423,7 +423,7 @@ fn step_lines(config: &CacheConfig, rules: &[Vec<Asked>]) -> Vec<String> {
     std::iter::once(head).chain(all).chain(rules[chosen].iter().map(line)).collect()
 }
 
-// What the conditions of challenges ask.
+// --- Challenge conditions
 
 pub const GOAL_NO_REFUSAL: &str = "The database refuses nobody";
 

@@ -1,4 +1,4 @@
-//! What is fetched once the picture stands: all that the lab offers below it.
+//! Lazy-loaded chunk of the caching lab: the tabs below the visualisation.
 
 use std::rc::Rc;
 
@@ -18,16 +18,16 @@ use crate::lab_kit::tabs::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer, m
 use crate::platform::jobs::Progress;
 use crate::ui::widgets::once_running;
 
-/// What the drawers are made from.
+/// Props of the lazy-loaded tabs.
 #[derive(Clone)]
 pub struct CacheVisit {
     pub session: Session<CacheConfig>,
-    /// The configuration of the run that is shown.
+    /// Configuration of the displayed run, which may lag behind the session's.
     pub shown: CacheConfig,
     pub done: Rc<Done>,
-    /// Whether that is the whole run of the present settings.
+    /// Whether `finished` is the complete run of the current settings.
     pub is_settled: bool,
-    /// Hits over sizes, as soon as somebody has looked, and how far they are.
+    /// Result of the size sweep, which starts when its tab is opened.
     pub sized: Option<Rc<Done>>,
     pub sizing: Progress,
     pub frame: Frame,
@@ -44,7 +44,6 @@ static PANELS: Panels<CacheVisit> = Panels {
     report: |of| strings::report(&of.session.config, &whole(of)),
 };
 
-/// All that the lab offers.
 pub fn drawers(of: &CacheVisit) -> Html {
     let stamp = format!("{} {}", of.session.stamp(), Rc::as_ptr(&of.done) as usize);
     of.frame.drawers(of, &PANELS, &stamp, |of| of.session.config.to_signed_query(&whole(of).fingerprint()))
@@ -54,7 +53,7 @@ fn marked(CacheVisit { shown, done, .. }: &CacheVisit) -> Html {
     challenges(super::LAB.id, |name, value| condition(name, value, shown, &done.run))
 }
 
-/// The run that is shared: the page may still show the hits of the first requests.
+/// Returns the complete run for sharing. The page may still be showing a preliminary one.
 fn whole(of: &CacheVisit) -> CacheRun {
     if of.is_settled { of.done.run.clone() } else { CacheRun::of(&of.session.config) }
 }

@@ -1,4 +1,4 @@
-//! The morning as a film, so that a playhead can move through it: something happens in each second.
+//! Playback index for the cold start, with one event per second.
 
 use std::rc::Rc;
 
@@ -13,10 +13,10 @@ use super::settings::END;
 use super::strings;
 use crate::viz::playback::trace_index::Film;
 
-/// The seconds of a morning, each an event. What happens in them, the picture says.
+/// A recording with one empty event per second. The visualisation reads its data from the run instead.
 struct Seconds(Vec<Event>);
 
-/// The film of every morning: all of them are as long.
+/// Builds the playback index, which is the same for every cold start.
 pub fn film() -> Rc<Film> {
     let second =
         |at: u32| Event { at: Tick(u64::from(at) * Tick::SECOND.0), what: EventKind::Noted { replica: 0, note: at } };

@@ -1,4 +1,5 @@
-//! The lab's page: the picture with its timeline, the story and what is chosen most beside it, everything else below.
+//! Page component of the caching lab: the visualisation and its timeline, with the story and main controls beside it
+//! and the tabs below.
 
 use std::rc::Rc;
 
@@ -26,21 +27,21 @@ use crate::viz::playback::{Playhead, use_playhead};
 use crate::viz::strings::{PAUSE, PLAY, PLAYHEAD, TIMELINE};
 use crate::viz::verdicts::{Standing, VerdictLine, folded_verdicts};
 
-/// What the bar of the work says.
+/// UI strings of the progress bar.
 pub const WORK: jobs::Words =
     jobs::Words { doing: strings::WORKING, stopped: strings::STOPPED, stop: strings::STOP, go_on: strings::GO_ON };
-/// The rules get so few requests at first that a slider is answered at once.
+/// Number of requests in the preliminary policy comparison, small enough to keep sliders responsive.
 const N_QUICK: u32 = 60_000;
-/// A step of the slider for the exponent, in hundredths.
+/// Step of the Zipf slider, in hundredths.
 const ZIPF_STEP: u16 = 10;
-/// The drawer whose chart takes the longest work: it is done once somebody looks.
+/// Id of the tab with the size sweep. The sweep is expensive, so it only runs once the tab is opened.
 pub const SIZES_DRAWER: &str = "drawer-sizes";
 
 type Caches = Session<CacheConfig>;
 
 later! { static DRAWERS: CacheVisit = cache_below::cache_drawers(tabs::drawers); }
 
-/// The lab.
+/// The lab's root component.
 #[component]
 pub fn CacheLab() -> Html {
     let session = use_session::<CacheConfig>();
@@ -67,7 +68,7 @@ pub fn CacheLab() -> Html {
     let Some(done) = output else {
         return frame.view(&session, Page { stage: unfinished(first, jobs::bar(&work.progress, &WORK)), ..page });
     };
-    // What is drawn belongs to the run that there is; the rule that stands out may be another one by now.
+    // Render with the configuration of the available run, but highlight the currently selected policy.
     let shown = CacheConfig { rule: config.rule, ..done.config.clone() };
     let drawn = picture(&shown, &done.run, playhead.at, frame.room.is_narrow, playhead.is_playing);
     let visit = CacheVisit {
@@ -100,7 +101,7 @@ pub fn CacheLab() -> Html {
     frame.view(&session, page)
 }
 
-/// The picture of a run.
+/// Renders the visualisation of a run.
 pub fn picture(config: &CacheConfig, run: &CacheRun, at: Tick, is_narrow: bool, is_playing: bool) -> Html {
     match run {
         CacheRun::Morning(run) => cold_start::picture(config, run, at, is_narrow, is_playing),
@@ -112,7 +113,7 @@ pub fn picture(config: &CacheConfig, run: &CacheRun, at: Tick, is_narrow: bool, 
     }
 }
 
-/// Play, and a slider over the seconds.
+/// Renders the play button and the time slider.
 fn timeline(playhead: &Playhead) -> Html {
     let on_toggle = {
         let playhead = playhead.clone();
@@ -139,7 +140,7 @@ fn timeline(playhead: &Playhead) -> Html {
     }
 }
 
-/// What is chosen most, by what the visit looks at.
+/// Renders the main controls of the current view.
 fn chosen(session: &Caches) -> Html {
     let keys: &[&str] = match session.config.view {
         View::Morning => &["show", "room", "queue", "each", "late"],
@@ -152,7 +153,7 @@ fn chosen(session: &Caches) -> Html {
     }
 }
 
-/// The slider for the exponent shows its value in another form than links do.
+/// Renders the Zipf slider, which needs its own control because it counts steps while the URL holds a decimal.
 pub fn zipf(session: &Caches) -> Html {
     let zipf = session.config.zipf;
     let on_slide = {
@@ -168,7 +169,7 @@ pub fn zipf(session: &Caches) -> Html {
     slider(Slider { id: "zipf", label: strings::ZIPF, min: 0, max, value, shown }, &session.drag, on_slide)
 }
 
-/// What came of the run: promises in a line that unfolds, or a sentence.
+/// Renders the outcome: collapsible verdicts for the cold start, otherwise a sentence.
 fn outcome(config: &CacheConfig, done: &Rc<Done>, playhead: &Playhead) -> Html {
     let run = match &done.run {
         CacheRun::Morning(run) => run,

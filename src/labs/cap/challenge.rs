@@ -1,4 +1,4 @@
-//! What the conditions of the lab's challenges mean. They are judged on CP and AP, whichever the page shows.
+//! Challenge conditions of the CAP lab. They are checked on both CP and AP, whichever the page shows.
 
 use faultline_model::checks::Property;
 use faultline_model::decimal::Decimal;
@@ -14,7 +14,7 @@ use crate::lab_kit::sim::counterexample::goal;
 use crate::lab_kit::sim::strings as labels;
 use crate::viz::cluster::state::ClusterState;
 
-/// Marks one condition; none that this lab does not know.
+/// Evaluates one condition, or returns `None` if it is unknown.
 pub fn condition(name: &str, value: &str, config: &CapConfig, all: &All) -> Option<Condition> {
     let (subject, relation) = split(name);
     let is_met = |now: u64| {
@@ -32,7 +32,7 @@ pub fn condition(name: &str, value: &str, config: &CapConfig, all: &All) -> Opti
         let words = labels::goal(strings::GOAL_SLOWEST, labels::AT_MOST, value, &labels::slowest(&all.cp.account));
         return Some(Condition { words, is_met });
     }
-    // A promise that must be broken is one of AP's, or one of CP's: `CP available`.
+    // A property to violate is AP's, unless it is prefixed: `CP available`.
     let side = if value.starts_with("CP") { &all.cp } else { &all.ap };
     if let Some(broken) = goal::condition(name, value, config, &side.account.experiment) {
         return Some(broken);
@@ -48,7 +48,7 @@ enum Relation {
     Min,
 }
 
-/// What a condition is about, and in which direction; a unit at the end says nothing more.
+/// Splits a condition's name into its subject and its bound, ignoring a unit suffix.
 fn split(name: &str) -> (&str, Relation) {
     let name = name.strip_suffix("_ms").unwrap_or(name);
     match name.strip_suffix("_max") {
@@ -57,7 +57,7 @@ fn split(name: &str) -> (&str, Relation) {
     }
 }
 
-/// What is counted, in words, and how many there are.
+/// Returns the label and current value of a counted subject.
 fn count(subject: &str, config: &CapConfig, all: &All) -> Option<(&'static str, u64)> {
     let stale = |run: &SideRun| run.account.n_violations(Property::NoStaleRead);
     let (words, n) = match subject {
@@ -81,13 +81,13 @@ fn count(subject: &str, config: &CapConfig, all: &All) -> Option<(&'static str, 
     Some((words, n as u64))
 }
 
-/// Milliseconds with decimals.
+/// Parses decimal milliseconds.
 fn ms(text: &str) -> Option<Tick> {
     let number: Decimal = text.parse().ok()?;
     u64::try_from(u128::from(number.digits()) * 1_000 / number.unit()).ok().map(Tick)
 }
 
-/// The times during which some replica did not hear another one.
+/// The intervals during which some link between replicas was partitioned.
 #[derive(Debug)]
 struct Cuts(Vec<(Tick, Tick)>);
 
@@ -110,12 +110,12 @@ impl Cuts {
         Cuts(cuts)
     }
 
-    /// How long they are together.
+    /// Returns their total duration.
     fn length(&self) -> Tick {
         self.0.iter().fold(Tick::ZERO, |sum, (start, end)| sum + (*end - *start))
     }
 
-    /// How many requests reached a replica during one.
+    /// Returns how many requests reached a replica during a partition.
     fn n_requests(&self, run: &SideRun) -> usize {
         let is_in = |at: &Tick| self.0.iter().any(|(start, end)| (start..end).contains(&at));
         run.account.operations().iter().filter(|operation| operation.received.as_ref().is_some_and(is_in)).count()

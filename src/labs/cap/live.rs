@@ -1,8 +1,8 @@
-//! The lab's living run: two banks, month after month, on the same servers and the same network. The careful bank asks
-//! a majority before it pays, the eager one pays at once.
+//! Live mode of the CAP lab: two banks process withdrawals month after month, under the same faults. The careful bank
+//! (CP) asks a majority before it pays; the eager bank (AP) pays at once.
 //!
-//! Each month begins with 100 in the account, whatever happened before. So a month is a short run by itself, with the
-//! faults that are there; months in which nothing is changed are alike, and are played once.
+//! Both banks begin each month with a balance of 100, whatever happened before. So each month is a short independent
+//! run with the faults then active, and identical months are simulated only once.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -22,18 +22,18 @@ use crate::lab_kit::live::{
     Words, holds, in_a_row, labelled_hops, named_together,
 };
 
-/// How long a month lasts.
+/// Simulated duration of a month.
 const MONTH: Tick = Tick(56_000);
-/// Before its month begins, a run puts the money into the account.
+/// Lead-in of each month's run, during which the balance is written.
 const BEFORE: Tick = Tick(60_000);
-/// When Ana and Ben ask, from the beginning of the month.
+/// When Ana and Ben withdraw, from the start of the month.
 const ANA_ASKS: Tick = Tick(2_000);
 const BEN_ASKS: Tick = Tick(26_000);
-/// What is in the account on the first of a month.
+/// The balance at the start of each month.
 const BALANCE: i64 = 100;
-/// The banks, in the order of the picture.
+/// The banks, in display order.
 const BANKS: [(Side, &str); 2] = [(Side::Cp, "The careful bank"), (Side::Ap, "The eager bank")];
-/// From the last month's end on nothing is shown of it.
+/// Number of recent months that the summary covers.
 const N_LATELY: usize = 12;
 
 impl Living for CapConfig {
@@ -143,20 +143,20 @@ impl Living for CapConfig {
     }
 }
 
-/// What a bank did in a month, with times from its beginning.
+/// One bank's month, with times relative to its start.
 struct Month {
     hops: Vec<Hop>,
     servers: Vec<Track<Server>>,
-    /// Ana's request, and Ben's.
+    /// The results of Ana's and Ben's withdrawals.
     asked: [Answer; 2],
     fingerprint: String,
 }
 
-/// What somebody got.
+/// The result of a withdrawal, with its time.
 #[derive(Debug, Clone, Copy, PartialEq)]
 enum Answer {
     Paid(Tick),
-    /// There was only so much left.
+    /// Declined for insufficient funds, with the remaining balance.
     Short(Tick, i64),
     None(Tick),
 }
@@ -170,8 +170,8 @@ impl Answer {
 }
 
 impl CapConfig {
-    /// The steps of the month that begins then: the money comes, what is broken breaks, people ask, and the reader does
-    /// what he does.
+    /// Returns the steps of the month that starts at `from`: the deposit, the active faults, the withdrawals and the
+    /// user's actions in that month.
     fn month(&self, from: Tick, each: u32) -> String {
         let mut steps = parse_steps("0 write c0 r0 balance=100").0;
         let (earlier, later): (Vec<&Step>, Vec<&Step>) = self.script.steps.iter().partition(|step| step.at < from);
@@ -187,7 +187,7 @@ impl CapConfig {
         write_steps(&steps)
     }
 
-    /// Plays a month in one of the banks.
+    /// Simulates one month of one bank.
     fn run(&self, side: Side, steps: &str) -> Month {
         let setup = self.setup();
         let setup = Setup {
@@ -204,7 +204,7 @@ impl CapConfig {
     }
 }
 
-/// What is still broken after these steps, each fault once.
+/// Returns the faults still active after these steps, each once.
 fn standing(steps: &[&Step]) -> Vec<Action> {
     let mut standing: Vec<Action> = Vec::new();
     for step in steps {
@@ -226,7 +226,7 @@ fn month<P: Protocol + Clone + 'static>(protocol: P, setup: &Setup) -> Month {
     let phase = Phase { from: Tick::ZERO, protocol: protocol.clone(), round: Round::default() };
     let mut servers = vec![Track::default(); usize::from(setup.n_replicas)];
     let run = play(setup, &[phase], BEFORE + MONTH + Tick(40_000), &mut |moment| {
-        // All that came before the month counts as its beginning.
+        // Events of the lead-in count as time zero.
         let at = Tick(moment.at.0.saturating_sub(BEFORE.0));
         servers[usize::from(moment.replica)].push(at, holds(&protocol, moment, Look::Firm));
     });
@@ -250,13 +250,13 @@ fn answered(operation: &Operation) -> Answer {
     }
 }
 
-/// All months of both banks.
+/// Accumulates the months of both banks into a view model.
 #[derive(Default)]
 struct Told {
     panels: [(Panel, Draft); 2],
-    /// With why, in a sentence.
+    /// Each result with its explanation.
     marks: Vec<(Felt, String)>,
-    /// What each bank has paid out, how much of it was not there, and how often it refused somebody.
+    /// Per bank: the total paid out, the total overdraft and the number of refusals.
     sums: [(i64, i64, u32); 2],
     names: Vec<String>,
 }
@@ -346,7 +346,7 @@ impl Told {
     }
 }
 
-/// One bank. The cut between A and the others runs through both.
+/// Returns one bank's layout. The partition line separates A from the others.
 fn board(is_tall: bool) -> Board {
     Board { divide: Some(if is_tall { 137.0 } else { 158.0 }), ..Board::three(is_tall, false) }
 }

@@ -1,7 +1,8 @@
-//! The CAP lab: the same requests and the same cut under a system that refuses and one that answers anyway.
+//! The CAP lab: the same requests and the same partition under a CP system, which refuses, and an AP system, which
+//! answers anyway.
 //!
-//! `settings` are what a link carries. `run` puts it to the model, once for each system. `words` says what comes of it.
-//! The rest is Yew: the `view` with the systems at one playhead, and the `panels`.
+//! `settings` maps the URL to a configuration, `run` simulates each system, and `strings` describes the results. `view`
+//! shows the systems with a shared playhead, `panels` has the tabs' content, and `live` is live mode.
 
 mod challenge;
 mod live;
@@ -24,7 +25,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::CAP;
 
-/// The lab's code.
+/// The lab's descriptor.
 pub const EXHIBIT: Exhibit = Exhibit {
     lab: LAB,
     keys: &lockable::<_, { n_lockable(CapConfig::SETTINGS) }>(CapConfig::SETTINGS),
@@ -42,13 +43,13 @@ pub const EXHIBIT: Exhibit = Exhibit {
 
 later! { pub static PICTURE: PictureQuery = cap_picture::cap_still(still); }
 
-/// The picture of a scenario, to look at.
+/// Renders a scenario without interaction.
 fn still(shown: &PictureQuery) -> Html {
     crate::lab_kit::live::still::<CapConfig>(shown)
         .unwrap_or_else(|| view::still_picture(&CapConfig::from_query(&shown.query).0, shown.room))
 }
 
-/// What can be hidden: the parts of the page by their class, each with its heading.
+/// The sections that an embedding page can hide: CSS class and heading.
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
     ("act", labels::DEEDS),

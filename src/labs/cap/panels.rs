@@ -1,4 +1,4 @@
-//! The panels that answer what people ask about CAP, each from runs of the page's own scenario.
+//! The CAP lab's tab panels. Each answers a common question about CAP from runs of the current scenario.
 
 use faultline_model::maths::latency::Latency;
 use faultline_model::scenario::parse_steps;
@@ -17,10 +17,10 @@ use crate::ui::slider::{Slider, slider};
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{button, hint, panel, paragraph, status};
 
-/// The longest time-out of the slider, in milliseconds.
+/// The slider's maximum timeout, in milliseconds.
 const SLIDER_MAX_MS: i32 = 200;
 
-/// Asking for both, and what becomes of it when the network is cut.
+/// Renders the panel on "CA" systems, and what happens to one under a partition.
 pub fn ca(shown: &CapVisit) -> Html {
     let ask = changing(shown.session(), |config| {
         config.show = Show::Only(Side::Ca);
@@ -34,7 +34,7 @@ pub fn ca(shown: &CapVisit) -> Html {
     panel("ca", strings::CA, vec![hint(strings::CA_HINT), buttons, status(strings::ca(&shown.all().ca))])
 }
 
-/// A button's action: another configuration, seen from its start to its end.
+/// Returns a click handler that changes the configuration and resets the playhead.
 fn changing(session: &Session<CapConfig>, change: fn(&mut CapConfig)) -> Callback<MouseEvent> {
     let session = session.clone();
     Callback::from(move |_| {
@@ -45,7 +45,7 @@ fn changing(session: &Session<CapConfig>, change: fn(&mut CapConfig)) -> Callbac
     })
 }
 
-/// The same network without a cut, slower and slower or waited for less and less.
+/// Renders the panel that shows a slow network or a short timeout acting like a partition.
 pub fn delay(shown: &CapVisit) -> Html {
     let timeout = shown.session().config.timeout;
     let on_slide = {
@@ -80,7 +80,7 @@ pub fn delay(shown: &CapVisit) -> Html {
     )
 }
 
-/// What an answer costs while nothing is cut.
+/// Renders the PACELC panel: the latency of CP and AP without a partition.
 pub fn pacelc(shown: &CapVisit) -> Html {
     let all = shown.all();
     let (cp, ap) = &all.calm;
@@ -93,7 +93,7 @@ pub fn pacelc(shown: &CapVisit) -> Html {
     panel("pacelc", strings::PACELC, vec![table(strings::PACELC, &columns, rows), hint(strings::PACELC_HINT)])
 }
 
-/// One run under three promises.
+/// Renders the same scenario under weak, eventual and strong consistency.
 pub fn levels(shown: &CapVisit) -> Html {
     use faultline_model::checks::Property;
     let line = |side: &Side| {
@@ -119,7 +119,7 @@ pub fn levels(shown: &CapVisit) -> Html {
     )
 }
 
-/// The three words as people use them, as the theorem does, and as the runs bear them out.
+/// Renders C, A and P as commonly used, as the theorem defines them, and as observed in the runs.
 pub fn definitions(shown: &CapVisit) -> Html {
     let (cp, ap) = (strings::shown(&shown.all().cp), strings::shown(&shown.all().ap));
     let line = |((words, cp), ap): ((&[&'static str; 3], String), String)| {
@@ -138,7 +138,7 @@ pub fn definitions(shown: &CapVisit) -> Html {
     )
 }
 
-/// Where systems stand that people know.
+/// Renders the table that classifies well-known systems.
 pub fn known_systems() -> Html {
     let line = |[name, rest @ ..]: &[&'static str; 4]| row(*name, rest.map(str::to_owned).to_vec());
     let rows = strings::KNOWN.iter().map(line).collect();
@@ -149,7 +149,7 @@ pub fn known_systems() -> Html {
     )
 }
 
-/// All settings that stand nowhere else on the page.
+/// Renders the settings that have no control elsewhere.
 pub fn settings(shown: &CapVisit) -> Html {
     let keys = ["nodes", "merge", "lat", "timeout", "sync", "seed"];
     panel("settings", strings::SETTINGS, vec![fields(shown.session(), "", &keys)])

@@ -1,4 +1,4 @@
-//! The run of a configuration: the same requests and faults, on the same luck, for each system that is shown.
+//! Runs a configuration: the same requests, faults and RNG seed under each system.
 
 use faultline_model::checks::{Finding, Property};
 use faultline_model::counterexample::Question;
@@ -15,52 +15,52 @@ use crate::lab_kit::sim::client_stats::Account;
 use crate::lab_kit::sim::conflicts::Carries;
 use crate::lab_kit::sim::{Experiment, fingerprint, held_at};
 
-/// The systems that are shown, from left to right.
+/// The runs of the displayed systems, from left to right.
 #[derive(Clone, PartialEq)]
 pub struct CapRun {
     pub sides: Vec<SideRun>,
 }
 
-/// All that the page says of a configuration, whichever systems it shows.
+/// The runs of all systems, whether displayed or not.
 pub struct All {
     pub cp: SideRun,
     pub ap: SideRun,
     pub ca: SideRun,
     pub weak: SideRun,
-    /// CP and AP with nothing cut.
+    /// CP and AP without faults.
     pub calm: (SideRun, SideRun),
 }
 
-/// What came of the scenario under one system.
+/// The scenario's run under one system.
 #[derive(Clone, PartialEq)]
 pub struct SideRun {
     pub side: Side,
     pub account: Account,
 }
 
-/// Which of the three a run kept.
+/// Which of C, A and P a run exhibited.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Kept {
-    /// Linearizable.
+    /// Whether the history is linearizable.
     pub is_consistent: Finding,
-    /// Each request that reached a replica which stayed up was answered.
+    /// Whether every request that reached a replica which stayed up was answered.
     pub is_available: bool,
-    /// Whether a message was lost to a cut.
+    /// Whether a partition dropped any message.
     pub was_cut: bool,
 }
 
 impl CapRun {
-    /// Runs the systems that the configuration shows.
+    /// Runs the displayed systems.
     pub fn of(config: &CapConfig) -> CapRun {
         CapRun { sides: config.show.sides().iter().map(|side| SideRun::of(config, *side)).collect() }
     }
 
-    /// The same without judging it: what the page shows first.
+    /// Runs the displayed systems without the checkers, for the first render.
     pub fn unjudged(config: &CapConfig) -> CapRun {
         CapRun { sides: config.show.sides().iter().map(|side| SideRun::unjudged(config, *side)).collect() }
     }
 
-    /// A short name of all traces.
+    /// Returns the combined fingerprint of all runs.
     pub fn fingerprint(&self) -> String {
         fingerprint(self.sides.iter().map(|side| &side.account.experiment))
     }
@@ -79,7 +79,7 @@ impl All {
         }
     }
 
-    /// One of them; the levels are other names.
+    /// Returns one system's run. The eventual and strong levels are AP and CP.
     pub fn side(&self, side: Side) -> SideRun {
         let run = match side {
             Side::Cp | Side::Strong => &self.cp,
@@ -91,13 +91,14 @@ impl All {
     }
 }
 
-/// How a system can break a promise under these settings; `protocol` is its own.
+/// Returns the counterexample search for a property of `protocol` under these settings.
 pub fn question<P: Protocol>(protocol: P, config: &CapConfig, property: Property) -> Question<P> {
     Question::new(protocol, config.setup(), config.nodes, property)
 }
 
-/// How long an answer takes under CP and AP, where every message takes the same time: two round trips to a majority
-/// (ask for promises, ask to accept), or none, and the way between client and replica. Nothing where times differ.
+/// Returns the closed-form latency of CP and AP, or `None` unless every message has the same delay.
+///
+/// Both include the client's round trip. CP adds two round trips to a majority: prepare and accept.
 pub fn exact(config: &CapConfig) -> Option<(Tick, Tick)> {
     let is_slowed = config.script.steps.iter().any(|step| matches!(step.deed, Action::Slow(..)));
     let client = Tick(2 * config.setup().network.client_delay.0);
@@ -130,12 +131,12 @@ impl SideRun {
         SideRun { side, account }
     }
 
-    /// How many messages a cut swallowed.
+    /// Returns how many messages a partition dropped.
     pub fn n_cut(&self) -> usize {
         self.account.experiment.recording.journeys().iter().filter(|journey| journey.fate == Fate::Cut).count()
     }
 
-    /// The sum of all withdrawals that were done.
+    /// Returns the sum of all successful withdrawals.
     pub fn paid_out(&self) -> u64 {
         let paid = |operation: &Operation| match operation.action {
             Command::Withdraw(amount) if operation.outcome.is_done() => u64::from(amount),
@@ -144,7 +145,7 @@ impl SideRun {
         self.account.operations().iter().map(paid).sum()
     }
 
-    /// What has been paid out of the account until a time, and what had been put into it.
+    /// Returns the totals withdrawn and deposited up to `at`.
     pub fn paid_out_of(&self, at: Tick) -> [u64; 2] {
         let mut sums = [0, 0];
         for operation in self.account.operations().iter().filter(|it| it.returned.is_some_and(|it| it <= at)) {
@@ -158,7 +159,7 @@ impl SideRun {
         sums
     }
 
-    /// Which of the three it kept.
+    /// Returns which of C, A and P the run exhibited.
     pub fn kept(&self) -> Kept {
         let finding =
             |property| self.account.experiment.verdict(property).map_or(Finding::Holds, |verdict| verdict.finding);
@@ -169,7 +170,7 @@ impl SideRun {
         }
     }
 
-    /// What each replica holds at a time, and whether it is up.
+    /// Returns each replica's stored values at `at`, and whether it is up.
     pub fn held_at(&self, config: &CapConfig, at: Tick) -> Vec<(Vec<Holding>, bool)> {
         match self.side {
             Side::Cp | Side::Strong => held_at(&config.consensus(), &config.setup(), at),
@@ -233,7 +234,7 @@ mod tests {
 
     #[test]
     fn a_request_is_found_again_in_the_other_run() {
-        // The refusal keeps c2 busy under CP, so that its second request begins later there.
+        // Under CP the refusal keeps c2 busy, so its second request starts later.
         let run = CapRun::of(&config("do=0 partition r0 r1 | r2;10 read c2 x;20 write c2 x=1;30 write c0 x=2"));
         let [cp, ap] = run.sides.as_slice() else { panic!("CP and AP") };
         for operation in cp.account.operations() {
@@ -274,7 +275,7 @@ mod tests {
     fn check_conflicts(query: &str, expect: Expect) {
         let run = side(query, Side::Ap);
         let sentence = |conflict: &Conflict| strings::conflict(conflict, run.account.operations());
-        // A line for who, and one for how it ended.
+        // One line for the writes and one for the resolution.
         expect
             .assert_eq(&run.account.conflicts.iter().map(sentence).collect::<Vec<_>>().join("\n").replace(": ", ":\n"));
     }

@@ -1,4 +1,4 @@
-//! What a run of the lab depends on, a row a setting.
+//! The CAP lab's settings and their URL parameters.
 
 use faultline_model::maths::latency::Latency;
 use faultline_model::network::NetworkSetup;
@@ -16,11 +16,9 @@ use crate::lab_kit::sim::live_params;
 use crate::lab_kit::sim::scenario::{self, Script, Scripted, before_healing};
 use crate::platform::query_values::{Choices, n_clients, parse_count, parse_latency, parse_sync, show_sync};
 
-/// The fewest replicas: with two, a majority is both.
+/// Minimum number of replicas. With two, a majority would be both.
 const NODES_MIN: u8 = 3;
-/// The most replicas.
 const NODES_MAX: u8 = 5;
-/// The longest time-out.
 const TIMEOUT_MAX: Tick = Tick(10_000_000);
 
 const SHOWS: Choices<Show> = &[
@@ -34,27 +32,27 @@ const STORIES: Choices<Story> = &[("register", Story::Register), ("bank", Story:
 const MERGES: Choices<Conflicts> =
     &[("lww", Conflicts::LastWriteWins), ("siblings", Conflicts::Siblings), ("merge", Conflicts::Merge)];
 
-/// Another story brings its own steps.
+/// Selecting a story also replaces the steps.
 const STORY: Place<CapConfig, Story> = Place { get: |of| of.story, set: |of, story| *of = of.with(of.nodes, story) };
 
 /// A system that serves the requests.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Side {
-    /// A majority agrees on each change and on each read.
+    /// CP: a majority agrees on every write and read.
     Cp,
-    /// Each replica answers alone, and hands over what others missed.
+    /// AP: each replica answers alone, with hinted handoff.
     Ap,
-    /// All replicas take each write, and any one answers reads: what people mean who ask for both.
+    /// "CA": writes go to all replicas and any one serves reads, which is what people mean by asking for both.
     Ca,
-    /// As AP, and nobody hands anything over.
+    /// AP without hinted handoff.
     Weak,
-    /// AP, as the second of three levels.
+    /// AP, as the eventual consistency level.
     Eventual,
-    /// CP, as the third of three levels.
+    /// CP, as the strong consistency level.
     Strong,
 }
 
-/// Which systems run side by side.
+/// The systems shown side by side.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Show {
     /// CP and AP.
@@ -64,14 +62,14 @@ pub enum Show {
     Levels,
 }
 
-/// What the requests are about.
+/// The workload.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Story {
-    /// A value that is written and read.
+    /// A register that is written and read.
     Register,
-    /// An account that two clients draw on.
+    /// An account from which two clients withdraw.
     Bank,
-    /// A shopping cart that two clients put things into.
+    /// A shopping cart to which two clients add items.
     Cart,
 }
 
@@ -83,19 +81,19 @@ pub struct CapConfig {
     pub nodes: u8,
     pub latency: Latency,
     pub story: Story,
-    /// What AP makes of values that do not replace each other.
+    /// How AP resolves concurrent writes.
     pub merge: Conflicts,
-    /// How long a replica that does not answer is waited for, before it is taken to be cut off.
+    /// How long to wait for a replica before treating it as partitioned.
     pub timeout: Tick,
-    /// How often replicas of AP compare themselves besides; none for never.
+    /// AP's anti-entropy interval; `None` disables it.
     pub sync: Option<Tick>,
-    /// In a run that goes on: how much Ana and Ben each want.
+    /// The amount that Ana and Ben each withdraw in live mode.
     pub each: u32,
     pub script: Script,
 }
 
 impl Show {
-    /// The systems, from left to right.
+    /// Returns the systems from left to right.
     pub fn sides(self) -> &'static [Side] {
         match self {
             Show::Both => &[Side::Cp, Side::Ap],
@@ -111,8 +109,8 @@ impl Show {
 }
 
 impl Story {
-    /// The steps of a story unless the link says otherwise, as text: something is there, a minority of the replicas and
-    /// their clients are cut off, both sides go on, the network heals, and both look again.
+    /// Returns a story's default steps as text: an initial write, a partition that isolates a minority with its
+    /// clients, requests on both sides, the heal, and a read on each side.
     pub fn steps(self, nodes: u8) -> String {
         let cut = nodes / 2 + 1;
         let group = |ends: std::ops::Range<u8>| {
@@ -155,19 +153,19 @@ impl Default for CapConfig {
 }
 
 impl CapConfig {
-    /// The protocol of CP, and of strong consistency.
+    /// Returns the protocol of CP and of strong consistency.
     pub fn consensus(&self) -> Consensus {
         Consensus { timeout: self.timeout, retry_pause_max: Tick(self.timeout.0 / 5), n_tries_max: 8 }
     }
 
-    /// The protocol of the others.
+    /// Returns the protocol of the other systems.
     pub fn leaderless(&self, side: Side) -> Leaderless {
         let alone = Leaderless { conflicts: self.merge, timeout: self.timeout, ..Leaderless::new(self.nodes, 1, 1) };
         match side {
             Side::Ca => Leaderless { w: self.nodes, ..alone },
             Side::Weak => alone,
-            // A replica that is silent for the time-out is taken to be cut off: its share is kept, and offered again
-            // and again. The task has to outlive that moment.
+            // A replica that is silent for the timeout is treated as partitioned: its write is kept as a hint and
+            // retried. The coordinator's task must outlive that timeout.
             _ => Leaderless {
                 has_hints: true,
                 hint_after: self.timeout,
@@ -178,10 +176,10 @@ impl CapConfig {
         }
     }
 
-    /// The cluster and what happens to it, the same for all sides.
+    /// Returns the simulator setup, which all systems share.
     pub fn setup(&self) -> Setup {
         let network = NetworkSetup { latency: self.latency, ..NetworkSetup::default() };
-        // Twice the time-out: the replica's refusal comes before its client gives up.
+        // Twice the timeout, so that a replica's refusal arrives before its client gives up.
         let patience = Tick(2 * self.timeout.0 + 10_000);
         let settle = self.sync.map_or(0, |period| 6 * period.0).max(3 * self.timeout.0);
         Setup {
@@ -196,7 +194,7 @@ impl CapConfig {
         }
     }
 
-    /// The same requests with nothing cut, crashed or held; messages may still be slow.
+    /// Returns the same requests without partitions, crashes or holds. Slow replicas remain.
     pub fn calm(&self) -> Self {
         let is_calm = |step: &&Step| matches!(step.deed, Action::Ask(_) | Action::Slow(..));
         let mut calm = self.clone();
@@ -204,12 +202,12 @@ impl CapConfig {
         calm
     }
 
-    /// What the runs depend on: not which of them are shown, nor where the playhead stands.
+    /// Returns only what the runs depend on, without the choice of systems and the playhead.
     pub fn scenario(&self) -> Self {
         CapConfig { show: Show::Both, ..self.timeless() }
     }
 
-    /// With another number of replicas or another story; steps that nobody has touched follow.
+    /// Returns the configuration with another cluster size or story. Unedited steps are regenerated.
     pub fn with(&self, nodes: u8, story: Story) -> Self {
         let is_untouched = self.script.steps == parse_steps(&self.story.steps(self.nodes)).0;
         let mut config = CapConfig { nodes, story, ..self.timeless() };
@@ -235,13 +233,13 @@ impl Scripted for CapConfig {
         self.nodes
     }
 
-    /// Right before the network heals, since what is worth seeing is the cut; the end, where it is never healed.
+    /// Just before the partition heals, which is the interesting part, or the end if it never does.
     fn opening(&self, end: Tick) -> Tick {
         before_healing(&self.script.steps).unwrap_or(end)
     }
 }
 
-/// How many replicas there are. Steps that nobody has touched change with the number.
+/// The `nodes` setting. Changing it regenerates unedited steps.
 struct Nodes;
 
 impl Value<CapConfig> for Nodes {
@@ -255,7 +253,7 @@ impl Value<CapConfig> for Nodes {
         config.nodes.to_string()
     }
 
-    /// A list: three numbers are too few for a slider.
+    /// A drop-down, because three values are too few for a slider.
     fn control(&self, _: &CapConfig) -> Control {
         Control::Choice(["3", "4", "5"].map(|nodes| (nodes, nodes)).to_vec())
     }

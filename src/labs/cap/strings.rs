@@ -1,4 +1,4 @@
-//! The lab's labels and sentences.
+//! UI strings and the text report of the CAP lab.
 
 use faultline_model::checks::{Finding, Property};
 use faultline_model::protocols::leaderless::Conflicts;
@@ -120,7 +120,7 @@ pub const GOAL_PAID_OUT: &str = "AP, paid out";
 pub const GOAL_CP_PAID_OUT: &str = "CP, paid out";
 pub const GOAL_SLOWEST: &str = "CP, the slowest answer in milliseconds";
 
-/// The name of a system.
+/// Returns a system's name.
 pub fn side(side: Side) -> &'static str {
     match side {
         Side::Cp => "CP",
@@ -132,7 +132,7 @@ pub fn side(side: Side) -> &'static str {
     }
 }
 
-/// What a system does when it is cut off, above its picture: in a word that needs no lesson.
+/// Returns the heading above a system's cluster view, which says in plain words what it does under a partition.
 pub fn heading(side: Side) -> &'static str {
     match side {
         Side::Cp => "Refuses if unsure",
@@ -141,7 +141,7 @@ pub fn heading(side: Side) -> &'static str {
     }
 }
 
-/// Which systems run side by side, for the list.
+/// Returns the drop-down label for a choice of systems.
 pub fn show(show: Show) -> &'static str {
     match show {
         Show::Both => "one refuses, one always answers",
@@ -152,7 +152,7 @@ pub fn show(show: Show) -> &'static str {
     }
 }
 
-/// A story, for the list.
+/// Returns the drop-down label for a story.
 pub fn story(story: Story) -> &'static str {
     match story {
         Story::Register => "a value",
@@ -161,7 +161,7 @@ pub fn story(story: Story) -> &'static str {
     }
 }
 
-/// What AP makes of conflicting writes, for the list.
+/// Returns the drop-down label for a conflict resolution strategy.
 pub fn merge(merge: Conflicts) -> &'static str {
     match merge {
         Conflicts::LastWriteWins => "last write wins",
@@ -170,12 +170,12 @@ pub fn merge(merge: Conflicts) -> &'static str {
     }
 }
 
-/// What a bank has paid: `160 paid out of 100`.
+/// Formats a bank's withdrawals against its deposits: `160 paid out of 100`.
 pub fn paid(paid: u64, of: u64) -> String {
     format!("{paid} paid out of {of}")
 }
 
-/// How a system serves its requests.
+/// Describes how a system serves requests.
 pub fn protocol(config: &CapConfig, side: Side) -> String {
     let n = config.nodes;
     match side {
@@ -186,7 +186,7 @@ pub fn protocol(config: &CapConfig, side: Side) -> String {
     }
 }
 
-/// The outcome as lines of text; what evidence is held against.
+/// Formats the result as plain text. The tests also check cards' evidence against it.
 pub fn report(config: &CapConfig, run: &CapRun) -> String {
     let mut report = String::new();
     for side_run in &run.sides {
@@ -219,7 +219,7 @@ fn lines(config: &CapConfig, run: &SideRun) -> Vec<String> {
     lines
 }
 
-/// What a run came to, on a line.
+/// Summarises a run in one line.
 pub fn score(config: &CapConfig, run: &SideRun) -> String {
     let mut score = format!(
         "Whole run: {} answered · {} stale · {} {}",
@@ -234,7 +234,7 @@ pub fn score(config: &CapConfig, run: &SideRun) -> String {
     score
 }
 
-/// Which of the three a run kept.
+/// Says which of C, A and P a run exhibited.
 pub fn kept(run: &SideRun) -> String {
     let kept = run.kept();
     let consistent = match kept.is_consistent {
@@ -251,7 +251,7 @@ fn requests(n: usize) -> String {
     if n == 1 { "1 request".to_owned() } else { format!("{n} requests") }
 }
 
-/// What became of the wish for both.
+/// Describes the outcome of the "CA" system.
 pub fn ca(run: &SideRun) -> String {
     let kept = run.kept();
     let unanswered = requests(run.account.n_refused());
@@ -282,7 +282,7 @@ pub fn ca(run: &SideRun) -> String {
     }
 }
 
-/// What the time-out made of a network in which nothing is cut.
+/// Describes the timeout's effect on a network without partitions.
 pub fn delay(config: &CapConfig, all: &All) -> String {
     let (cp, timeout) = (&all.calm.0, span(config.timeout));
     match cp.account.n_refused() {
@@ -299,7 +299,7 @@ pub fn delay(config: &CapConfig, all: &All) -> String {
     }
 }
 
-/// What a run shows of C, of A and of P.
+/// Returns the run's evidence on C, A and P, for the definitions table.
 pub fn shown(run: &SideRun) -> [String; 3] {
     let consistent = match run.kept().is_consistent {
         Finding::Holds => "linearizable",
@@ -333,7 +333,7 @@ mod tests {
         (config, all)
     }
 
-    /// A line a thought.
+    /// Breaks text into one clause per line.
     fn lines(text: &str) -> String {
         text.replace(". ", ".\n").replace(": ", ":\n").replace("t, ", "t,\n")
     }

@@ -1,4 +1,4 @@
-//! What is fetched once the pictures stand: what can be done to a server, and all that the lab offers below.
+//! The CAP lab's lazily loaded parts: the action menu, the scores and the tabs.
 
 use std::rc::Rc;
 
@@ -27,7 +27,7 @@ use crate::viz::playback::Playhead;
 
 later! { static SEARCH: Quest<CapConfig> = cap_search::cap_search(look); }
 
-/// Looks for a run in which a system breaks its promise.
+/// Searches for a run in which the requested system violates the property.
 fn look(quest: &Quest<CapConfig>) -> Html {
     let config = quest.scene.config();
     match config.show.sides()[quest.system] {
@@ -36,7 +36,7 @@ fn look(quest: &Quest<CapConfig>) -> Html {
     }
 }
 
-/// What the parts below share.
+/// Inputs of the tabs.
 #[derive(Clone)]
 pub struct CapVisit {
     pub scene: Scene<CapConfig>,
@@ -49,7 +49,8 @@ impl CapVisit {
         CapVisit { scene: scene.clone(), run: SHOWN.with(|newest| newest.of(&shown, CapRun::of)) }
     }
 
-    /// The runs of all systems. Only drawers speak of them, so no control waits for them.
+    /// Returns the runs of all systems. Only the tabs need them, so they are computed on demand and never delay a
+    /// control.
     pub fn all(&self) -> Rc<All> {
         ALL.with(|newest| newest.of(&self.scene.config().scenario(), All::of))
     }
@@ -72,9 +73,9 @@ thread_local! {
     static ALL: Newest<CapConfig, All> = const { Newest::none() };
 }
 
-/// What each system came to, in a line below its picture. In the story the pictures say it.
+/// Renders a one-line summary below each system, except during the story.
 pub fn scores(scene: &Scene<CapConfig>) -> Html {
-    // The pictures mark what is wrong in the runs that they show.
+    // Compute the verdicts, so that the cluster views can mark violations.
     for system in scene.systems.iter() {
         system.experiment.verdicts();
     }
@@ -99,7 +100,7 @@ static PANELS: Panels<CapVisit> = Panels {
     report: |of| strings::report(of.scene.config(), &of.run),
 };
 
-/// All that the lab offers.
+/// Renders the tabs.
 pub fn drawers(scene: &Scene<CapConfig>) -> Html {
     scene.drawers(CapVisit::of(scene), &PANELS)
 }
@@ -108,7 +109,7 @@ fn results(shown: &CapVisit) -> Html {
     html! { <div class="results-of-sides">{ seen(&shown.named(), shown.playhead()) }{ healing(&shown.named()) }</div> }
 }
 
-/// What each system promises, with a way to see it broken.
+/// Renders each system's verdicts, with counterexample search.
 fn promises(shown: &CapVisit) -> Html {
     let shown = shown.clone();
     breakable(&shown.scene.clone(), &SEARCH, move |scene, breaking| {
@@ -133,14 +134,14 @@ fn marked(shown: &CapVisit) -> Html {
     challenges(&shown.scene, &SEARCH, move |scene, name, value| condition(name, value, scene.config(), &all))
 }
 
-/// What can be done to all systems at the playhead.
+/// Renders the action menu. An action applies to all systems at the playhead.
 pub fn deeds(scene: &Scene<CapConfig>) -> Html {
     let asks = asks(scene.config().story);
     let offers = Offers { asks: &asks, slow: Tick(60_000), skew_us: None };
     scene.deeds(&offers, scene.frame.room.picture_beside(scene.config().nodes), hint(strings::FORK_HINT))
 }
 
-/// What clients can be told to ask, by the story.
+/// Returns the client operations that the menu offers in each story.
 fn asks(story: Story) -> Vec<Offer> {
     let offer = |label, key, action| Offer { label, key: ours(key), action };
     match story {

@@ -1,4 +1,4 @@
-//! The lab's page: the systems side by side at one playhead, what their clients saw, everything else below.
+//! The CAP lab's page: the systems side by side with a shared playhead, and the tabs below.
 
 use std::rc::Rc;
 
@@ -31,7 +31,7 @@ later! { static DRAWERS: CapScene = cap_below::cap_drawers(tabs::drawers); }
 
 later! { static LIVING: Session<CapConfig> = cap_living::cap_living(live::page); }
 
-/// The lab: a run that ends, or one in which people go on and on.
+/// The CAP lab, in replay or live mode.
 #[component]
 pub fn CapLab() -> Html {
     use_run(&LIVING, |session| html! { <Staged {session} /> })
@@ -47,7 +47,7 @@ fn Staged(Visit { session }: &Visit<CapConfig>) -> Html {
     let scene = use_scene(session, systems);
     let (deeds, scores, drawers) = (use_later(&DEEDS), use_later(&SCORES), use_later(&DRAWERS));
     let chosen = scene.still("beside", |scene| fields(&scene.session, "", &["story", "side"]));
-    // First: the pictures mark what they find.
+    // Render the scores first: that computes the verdicts, which the cluster views mark.
     let scores = scores.of(&scene);
     let pictures = html! { <>{ pictures(&scene, &run, deeds.of(&scene)) }{ scores }</> };
     scene.view(Page {
@@ -60,7 +60,7 @@ fn Staged(Visit { session }: &Visit<CapConfig>) -> Html {
     })
 }
 
-/// What stands on the stage.
+/// Returns the displayed systems.
 fn systems(config: &CapConfig, run: &CapRun) -> Vec<System> {
     let system = |side: &SideRun| {
         let (own, config) = (side.clone(), config.clone());
@@ -70,7 +70,7 @@ fn systems(config: &CapConfig, run: &CapRun) -> Vec<System> {
     run.sides.iter().map(system).collect()
 }
 
-/// The systems side by side. What can be done happens to all of them; the first has the menu.
+/// Renders the systems side by side. Actions apply to all of them, and the first shows the menu.
 fn pictures(scene: &CapScene, run: &CapRun, menu: Html) -> Html {
     let menus = std::iter::once(menu).chain(std::iter::repeat_with(nothing));
     let sides = run.sides.iter().zip(scene.systems.iter()).zip(menus);
@@ -84,7 +84,7 @@ fn pictures(scene: &CapScene, run: &CapRun, menu: Html) -> Html {
 fn picture(scene: &CapScene, side: &SideRun, system: &System, menu: Html) -> Html {
     let (config, name) = (scene.config(), system.name);
     let held = held(side, config, scene.playhead.at);
-    // The money is what the story of the bank is about.
+    // The bank story is about the money, so show the total.
     let paid = (config.story == Story::Bank).then(|| {
         let [paid, most] = side.paid_out_of(scene.playhead.at);
         html! { <strong class={if paid > most { "paid bad" } else { "paid" }}>{ strings::paid(paid, most) }</strong> }
@@ -101,7 +101,7 @@ fn picture(scene: &CapScene, side: &SideRun, system: &System, menu: Html) -> Htm
     }
 }
 
-/// What each replica serves.
+/// Returns the values that each replica serves, without hints.
 fn held(side: &SideRun, config: &CapConfig, at: Tick) -> Vec<Vec<String>> {
     let of_replica = |(holdings, _): &(Vec<Holding>, bool)| {
         holdings.iter().filter(|holding| !holding.is_hint).map(holding).collect()
@@ -116,7 +116,7 @@ fn kinds(side: Side) -> &'static [Kind] {
     }
 }
 
-/// The pictures of a scenario, to look at.
+/// Renders a scenario without interaction.
 pub fn still_picture(config: &CapConfig, room: Room) -> Html {
     let run = CapRun::of(config);
     let systems = systems(config, &run);

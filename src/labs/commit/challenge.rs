@@ -1,4 +1,4 @@
-//! Goals that the page marks: who changes, who waits, and who keeps the decision.
+//! Challenge conditions of the two-phase commit lab: atomicity, blocking and where the decision is stored.
 
 use faultline_model::two_phase_commit::{CommitRun, Keeper, table};
 
@@ -6,7 +6,8 @@ use super::settings::CommitConfig;
 use super::strings;
 use crate::lab_kit::challenges::Condition;
 
-/// Marks one condition, over all places of a crash; none that this lab does not know.
+/// Evaluates one challenge condition over all crash points. Returns `None` if its name is unknown or its value is
+/// invalid.
 pub fn condition(name: &str, value: &str, config: &CommitConfig) -> Option<Condition> {
     let runs = table(&config.plan);
     let (words, is_met) = match name {

@@ -1,8 +1,10 @@
-//! The lab `commit`: two banks must change together, and the coordinator between them crashes. Who waits?
+//! Two-phase commit (2PC) lab: a transfer between two banks must commit atomically while the coordinator crashes. It
+//! shows that in-doubt participants block, that heuristic decisions break atomicity, and that replicating the decision
+//! avoids both.
 //!
-//! No luck is involved: the lab tries a crash before each step and shows a row for each. `settings` are what a link
-//! carries, and the model's table is the run. `words` says what it comes to, and `challenge` marks goals; `drawing`,
-//! `view` and `below` are Yew.
+//! The lab uses no randomness. It tries a coordinator crash before each protocol step and shows one row per crash
+//! point. `settings` maps the configuration to the query string, `strings` holds the UI strings and `challenge` checks
+//! goals. `svg`, `view` and the lazy-loaded `tabs` are Yew.
 
 mod challenge;
 mod settings;
@@ -24,7 +26,7 @@ use settings::CommitConfig;
 
 const LAB: Lab = content::rows::COMMIT;
 
-/// The lab's code.
+/// The lab's descriptor.
 pub const EXHIBIT: Exhibit = Exhibit {
     lab: LAB,
     keys: &lockable::<_, { n_lockable(CommitConfig::SETTINGS) }>(CommitConfig::SETTINGS),
@@ -53,13 +55,13 @@ pub const EXHIBIT: Exhibit = Exhibit {
 
 later! { pub static PICTURE: PictureQuery = commit_picture::commit_still(still); }
 
-/// The picture of a scenario, to look at.
+/// Renders the static visualisation for a query.
 fn still(shown: &PictureQuery) -> Html {
     let config = CommitConfig::from_query(&shown.query).0;
     svg::drawing(&config.plan, &runs(&config), shown.room.is_narrow)
 }
 
-/// What can be hidden: the parts of the page by their class, each with its heading.
+/// Sections that an embed can hide, as (CSS class, heading).
 const PARTS: &[Knob] = &[
     ("beside", strings::CONTROLS),
     ("rules", strings::RULES),
@@ -69,7 +71,7 @@ const PARTS: &[Knob] = &[
     labs::TAKE,
 ];
 
-/// The rows: only the first one, where no coordinator crashes.
+/// Returns one run per crash point, or only the crash-free run if crashes are disabled.
 fn runs(config: &CommitConfig) -> Vec<CommitRun> {
     let mut runs = table(&config.plan);
     if !config.has_crash {
@@ -84,7 +86,7 @@ fn report(query: &str) -> Report {
     Report { text: strings::report(&config, &runs), fingerprint: fingerprint(&runs), notes }
 }
 
-/// A short name of what became of both banks in all rows.
+/// Returns a short hash of both participants' final states in all runs.
 fn fingerprint(runs: &[CommitRun]) -> String {
     let mut hash = Fnv1a::default();
     for fate in runs.iter().flat_map(|run| run.fates) {

@@ -1,4 +1,4 @@
-//! What a run of the lab depends on, a row a setting.
+//! Settings of the two-phase commit lab and their query-string encoding.
 
 use faultline_model::tick::Tick;
 use faultline_model::two_phase_commit::{Keeper, Plan, Silence};
@@ -8,23 +8,22 @@ use crate::lab_kit::setting::{Choice, Config, Setting, Span, Switch, Whole, keep
 use crate::platform::query_values::Choices;
 
 const KEEPERS: Choices<Keeper> = &[("one", Keeper::Coordinator), ("majority", Keeper::Majority)];
-/// What a bank does that hears nothing more, as links say it.
+/// Policies of an in-doubt participant, with their names in the query string.
 pub const SILENCES: Choices<Silence> =
     &[("wait", Silence::Wait), ("ask", Silence::Ask), ("abort", Silence::Abort), ("commit", Silence::Commit)];
 
-/// The lab's configuration.
 #[derive(Debug, Clone, PartialEq)]
 pub struct CommitConfig {
     pub plan: Plan,
-    /// Whether rows are shown in which the coordinator crashes.
+    /// Whether to show the rows in which the coordinator crashes.
     pub has_crash: bool,
-    /// Payments a second, for the panel on how many wait.
+    /// Transactions per second, for the estimate of in-doubt transactions.
     pub rate: u32,
-    /// How long a message takes, for the same panel.
+    /// One-way message latency, for the same estimate.
     pub journey: Tick,
-    /// How long a forced write takes, for the same panel.
+    /// Duration of a forced log write (fsync), for the same estimate.
     pub force: Tick,
-    /// The fingerprint of what whoever shared the link saw.
+    /// Fingerprint of the run at the time its URL was shared.
     pub trace: Option<String>,
 }
 

@@ -1,4 +1,4 @@
-//! The lab's labels, and its outcome in sentences.
+//! UI strings and text report of the two-phase commit lab.
 
 use faultline_model::maths::commit::{any_in_doubt, in_doubt, span};
 use faultline_model::two_phase_commit::{CommitRun, Fate, Keeper, Participant, Plan, STEPS, Silence, Step, table};
@@ -30,7 +30,7 @@ pub const FORCE_LABEL: &str = "A forced write takes";
 pub const TOGETHER: &str = "Both banks change, or neither";
 pub const NO_WAITING: &str = "Nobody waits";
 
-/// Who keeps the decision.
+/// Names the place where the commit decision is stored.
 pub fn keeper(keeper: Keeper) -> &'static str {
     match keeper {
         Keeper::Coordinator => "the coordinator alone",
@@ -38,7 +38,7 @@ pub fn keeper(keeper: Keeper) -> &'static str {
     }
 }
 
-/// What a bank does that hears nothing.
+/// Names the action of an in-doubt participant that hears nothing from the coordinator.
 pub fn silence(silence: Silence) -> &'static str {
     match silence {
         Silence::Wait => "waits",
@@ -48,7 +48,7 @@ pub fn silence(silence: Silence) -> &'static str {
     }
 }
 
-/// A bank's letter.
+/// Returns a participant's letter.
 pub fn letter(who: Participant) -> &'static str {
     match who {
         Participant::A => "A",
@@ -56,7 +56,7 @@ pub fn letter(who: Participant) -> &'static str {
     }
 }
 
-/// A step: `ask A`.
+/// Names a protocol step: `ask A`.
 pub fn step(step: Step) -> String {
     match step {
         Step::Ask(who) => format!("ask {}", letter(who)),
@@ -65,7 +65,7 @@ pub fn step(step: Step) -> String {
     }
 }
 
-/// What came of a payment, in a word or two.
+/// Summarises the outcome of a transaction in a word or two.
 pub fn outcome(run: &CommitRun) -> &'static str {
     match run.fates {
         [Fate::Waits, Fate::Waits] => "both wait",
@@ -77,7 +77,7 @@ pub fn outcome(run: &CommitRun) -> &'static str {
     }
 }
 
-/// A row in a line: `Crash before decide: both wait`.
+/// Formats one run: `Crash before decide: both wait`.
 pub fn line(run: &CommitRun) -> String {
     format!("{}: {}", place(run.crash), outcome(run))
 }
@@ -86,18 +86,18 @@ fn place(crash: Option<usize>) -> String {
     crash.map_or_else(|| "No crash".to_owned(), |at| format!("Crash before {}", step(STEPS[at])))
 }
 
-/// The picture for those who do not see it.
+/// Describes the visualisation for screen readers.
 pub fn picture(runs: &[CommitRun]) -> String {
     format!("Which banks change. {}.", runs.iter().map(line).collect::<Vec<_>>().join(". "))
 }
 
-/// Both promises, each with a row that breaks it.
+/// Returns the two guarantees, atomicity and non-blocking, each with a run that violates it, if any.
 pub fn promises(runs: &[CommitRun]) -> [(&'static str, Option<String>); 2] {
     let broken = |is_broken: fn(&CommitRun) -> bool| runs.iter().find(|run| is_broken(run)).map(line);
     [(TOGETHER, broken(|run| !run.is_whole())), (NO_WAITING, broken(CommitRun::has_waiting))]
 }
 
-/// What every rule comes to: a name for each column, then a row for each place of a crash.
+/// Tabulates the outcome of every policy at every crash point. Returns the column names and one row per crash point.
 pub fn rules(plan: &Plan) -> (Vec<&'static str>, Vec<(String, Vec<String>)>) {
     let rules = [Silence::Wait, Silence::Ask, Silence::Abort, Silence::Commit];
     let alone = rules.map(|rule| (silence(rule), Plan { silence: rule, keeper: Keeper::Coordinator, ..*plan }));
@@ -111,20 +111,20 @@ pub fn rules(plan: &Plan) -> (Vec<&'static str>, Vec<(String, Vec<String>)>) {
     (all.into_iter().map(|(name, _)| name).collect(), (0..=STEPS.len()).map(row).collect())
 }
 
-/// The closed forms: how many payments wait at a crash, and how often there is one.
+/// Formats the closed forms for a crash: the mean number of in-doubt transactions, and the probability of at least one.
 pub fn doubt(config: &CommitConfig) -> [String; 2] {
     let span = span(config.journey, config.force);
     [fixed(in_doubt(config.rate, span), 2), format!("{} %", fixed(any_in_doubt(config.rate, span) * 100.0, 1))]
 }
 
-/// The outcome as lines of text, fit for a document; also what evidence is held against.
+/// Formats the outcome as plain text for export. Evidence in the content files is checked against this report.
 pub fn report(config: &CommitConfig, runs: &[CommitRun]) -> String {
     let mut lines: Vec<String> = runs.iter().map(line).collect();
     lines.extend(promises(runs).map(|(name, broken)| {
         let verdict = if broken.is_none() { "kept" } else { "broken" };
         format!("{name}: {verdict}")
     }));
-    // Where a majority keeps the decision, another server tells it at once.
+    // With a replicated decision, another server announces it immediately, so nothing stays in doubt.
     if config.plan.keeper == Keeper::Coordinator {
         let [mean, any] = doubt(config);
         lines.push(format!("{IN_DOUBT}: {mean}"));
@@ -133,7 +133,7 @@ pub fn report(config: &CommitConfig, runs: &[CommitRun]) -> String {
     lines.join("\n")
 }
 
-/// Goals of challenges.
+/// Describes the challenge condition that limits the number of blocking runs.
 pub fn goal_waiting(n: usize) -> String {
     format!("Rows in which somebody waits: at most {n}")
 }

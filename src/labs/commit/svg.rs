@@ -1,7 +1,8 @@
-//! The picture as SVG: a row for each place of a crash, with what the coordinator did and what became of both banks.
+//! SVG table of two-phase commit runs: one row per crash point, showing the coordinator's steps and each participant's
+//! final state.
 //!
-//! Solid cards have changed, empty ones have not, and a dashed card with a question mark waits. So nothing is told by
-//! colour alone.
+//! A solid card is committed, an empty one is aborted, and a dashed one with a question mark is blocked, so no state is
+//! conveyed by colour alone.
 
 use faultline_model::two_phase_commit::{CommitRun, Fate, Plan, STEPS, Step};
 use yew::prelude::*;
@@ -9,22 +10,22 @@ use yew::prelude::*;
 use super::strings;
 use crate::viz::primitives::{machine, tear, text};
 
-/// The sizes of an arrangement, in the picture's own units.
+/// Dimensions of one layout, in SVG units.
 struct Frame {
     width: i32,
     height: i32,
-    /// Above the first row, and from one row to the next.
+    /// Height of the header. `pitch` is the distance between rows.
     head: i32,
     pitch: i32,
-    /// The middles of the coordinator and of both banks, and where the outcome begins.
+    /// X coordinates of the centres of the coordinator and both banks, and of the start of the outcome label.
     places: [i32; 4],
-    /// The sizes of the coordinator and of a bank.
+    /// Width and height of the coordinator's box. `bank` is the same for a bank.
     coordinator: [i32; 2],
     bank: [i32; 2],
-    /// From one step to the next, and how large its mark is.
+    /// Distance between steps. `mark` is the size of a step's symbol.
     step: i32,
     mark: i32,
-    /// The size of letters: of heads, in marks, of outcomes.
+    /// Font sizes of headings, step symbols and outcomes.
     letters: [i32; 3],
     heads: [&'static str; 3],
 }
@@ -56,7 +57,7 @@ const NARROW: Frame = Frame {
     heads: ["The coordinator", "Bank A", "Bank B"],
 };
 
-/// The picture.
+/// Renders the table of runs.
 pub fn drawing(plan: &Plan, runs: &[CommitRun], is_narrow: bool) -> Html {
     let frame = if is_narrow { &NARROW } else { &WIDE };
     let Frame { width, height, head, places, coordinator, bank, letters, heads, .. } = *frame;
@@ -92,7 +93,7 @@ impl Frame {
         }
     }
 
-    /// What the coordinator did, and where it crashed.
+    /// Renders the coordinator's completed steps and its crash point.
     fn coordinator(&self, run: &CommitRun, [x, y]: [i32; 2]) -> Html {
         let [width, height] = self.coordinator;
         let n_done = run.crash.unwrap_or(STEPS.len());
@@ -108,7 +109,8 @@ impl Frame {
         }
     }
 
-    /// A step: a question is round, the decision is written down, an order is solid.
+    /// Renders a step's symbol: a circle for prepare, a written card for logging the decision, and a solid card for
+    /// announcing it.
     fn mark(&self, step: Step, [x, y]: [i32; 2], size: i32, is_done: bool) -> Html {
         let letter = self.letters[1] * size / self.mark;
         let card = |class: &'static str| {
@@ -134,7 +136,7 @@ impl Frame {
         html! { <g {class} transform={format!("translate({x} {y})")}>{ symbol }</g> }
     }
 
-    /// A bank, and whether the money has moved there: what is said if it has, and if it has not.
+    /// Renders a participant, labelled `changed` if it committed and `unchanged` if it aborted.
     fn bank(&self, fate: Fate, [changed, unchanged]: [&'static str; 2], [x, y]: [i32; 2]) -> Html {
         let (class, balance) = match fate {
             Fate::Changed => ("value", changed),
@@ -154,7 +156,7 @@ impl Frame {
         }
     }
 
-    /// While there is one row alone: what the marks stand for.
+    /// Renders the legend of the step symbols, which is shown when there is only one row.
     fn meaning(&self) -> Html {
         let is_wide = self.width > 600;
         let part = |(at, (step, label)): (usize, (Step, &'static str))| {

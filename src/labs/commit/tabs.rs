@@ -1,4 +1,4 @@
-//! What is fetched once the picture stands: all that the lab offers below it.
+//! Lazy-loaded chunk of the two-phase commit lab: the tabs below the visualisation.
 
 use faultline_model::maths::commit::{sample, span};
 use yew::prelude::*;
@@ -17,12 +17,12 @@ use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{hint, nothing, panel};
 
 const CHANCES_DRAWER: &str = "drawer-chances";
-/// So many crashes are played for the figures that need luck.
+/// Number of crashes in the Monte Carlo estimate.
 const N_CRASHES: u32 = 20_000;
-/// Of very many payments fewer crashes tell as much, and each costs more.
+/// Cap on simulated transactions. At high rates each crash costs more, and fewer are needed for the same precision.
 const N_PAYMENTS_MAX: u32 = 1_000_000;
 
-/// What the drawers are made from.
+/// Props of the lazy-loaded tabs.
 #[derive(Clone)]
 pub struct CommitVisit {
     pub session: Session<CommitConfig>,
@@ -39,14 +39,13 @@ static PANELS: Panels<CommitVisit> = Panels {
     report: |of| strings::report(&of.session.config, &runs(&of.session.config)),
 };
 
-/// All that the lab offers.
 pub fn drawers(of: &CommitVisit) -> Html {
     of.frame.drawers(of, &PANELS, &of.session.stamp(), |of| {
         of.session.config.to_signed_query(&fingerprint(&runs(&of.session.config)))
     })
 }
 
-/// What every rule comes to, at each place of a crash.
+/// Renders the outcome of every policy at every crash point.
 fn rules(config: &CommitConfig) -> Html {
     let (names, rows) = strings::rules(&config.plan);
     let columns: Vec<&str> = std::iter::once("Rule").chain(names).collect();
@@ -54,7 +53,8 @@ fn rules(config: &CommitConfig) -> Html {
     panel("rules", strings::RULES, vec![hint(strings::RULES_HINT), table(strings::RULES, &head(&columns), rows)])
 }
 
-/// How many payments a crash leaves waiting. Playing crashes takes some milliseconds, so it waits until somebody looks.
+/// Renders the number of transactions that a crash leaves in doubt. The simulation takes several milliseconds, so it
+/// only runs while the tab is open.
 fn chances(session: &Session<CommitConfig>, is_open: bool) -> Html {
     panel(
         "chances",
@@ -71,7 +71,7 @@ fn chances(session: &Session<CommitConfig>, is_open: bool) -> Html {
     )
 }
 
-/// The closed forms, and simulated crashes beside them.
+/// Renders the closed forms next to the Monte Carlo estimates.
 fn figures(config: &CommitConfig) -> Html {
     let span = span(config.journey, config.force);
     let per_crash = (u64::from(config.rate) * span.0 / 1_000_000) as u32 + 1;

@@ -1,4 +1,5 @@
-//! The lab's page: the rows first, the story and the rules beside them, everything else below.
+//! Page component of the two-phase commit lab: the table of crash points, with the story and controls beside it and the
+//! tabs below.
 
 use yew::prelude::*;
 
@@ -16,7 +17,7 @@ use crate::viz::primitives::promises;
 
 later! { static DRAWERS: CommitVisit = commit_below::commit_drawers(tabs::drawers); }
 
-/// The lab.
+/// The lab's root component.
 #[component]
 pub fn CommitLab() -> Html {
     let session = use_session::<CommitConfig>();
@@ -24,7 +25,7 @@ pub fn CommitLab() -> Html {
     let story = use_story(&session);
     let config = &session.config;
     let runs = runs(config);
-    // Rows come in one after the other when they change, but not when the page opens.
+    // Animate the rows when they change, but not on the first render.
     let shown = format!("{runs:?}");
     let opened = use_state(|| shown.clone());
     let changed = (*opened != shown).then_some("changed");

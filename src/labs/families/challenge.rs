@@ -1,4 +1,5 @@
-//! What the conditions of the lab's challenges mean: `<family>_<measure>_max` or `_min`, or a setting.
+//! Challenge conditions of the replication strategies lab. A condition is named `<family>_<measure>_max`,
+//! `<family>_<measure>_min` or after a setting.
 
 use faultline_model::tick::Tick;
 
@@ -8,7 +9,7 @@ use super::strings;
 use crate::lab_kit::challenges::Condition;
 use crate::platform::query_values::parse_span;
 
-/// Marks one condition; none that this lab does not know.
+/// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, config: &FamiliesConfig, run: &FamiliesRun) -> Option<Condition> {
     if name == "between_min" {
         let least = parse_span(value, Tick::ZERO, Tick::MINUTE).ok()?;
@@ -37,7 +38,7 @@ mod tests {
     use crate::content::challenges_of;
     use crate::lab_kit::setting::Config;
 
-    /// The conditions of a challenge that a link does not meet.
+    /// Returns the conditions of a challenge that a query does not meet.
     fn open(id: &str, query: &str) -> Vec<String> {
         let config = FamiliesConfig::from_query(&crate::platform::query::from_readable(query)).0;
         let run = FamiliesRun::of(&config);

@@ -1,6 +1,8 @@
-//! The lab's living run: the same people and the same deeds under one leader, several and none.
+//! Live mode of the replication strategies lab: the same clients and user actions under single-leader, multi-leader and
+//! leaderless replication.
 //!
-//! Ana writes at A, and Ben reads at B as soon as she has heard. A mark of the strip is as long as Ana waited.
+//! Ana writes to replica A, and Ben reads from B as soon as her write returns. The length of a mark in the history
+//! chart is her write latency.
 
 use faultline_model::closed_loop::{Phase, Request, Round, Turn, Whom, play};
 use faultline_model::protocol::Protocol;
@@ -108,7 +110,7 @@ impl Living for FamiliesConfig {
     }
 }
 
-/// What came of one family.
+/// Live run of one replication strategy.
 struct Side {
     panel: Panel,
     people: People,
@@ -153,7 +155,7 @@ fn round() -> Round {
     }
 }
 
-/// A mark for each round, with what happened in a sentence.
+/// Returns a history-chart mark and an explanation for each round of one write and one read.
 fn rounds(row: u8, people: &People) -> Vec<(Felt, String)> {
     let mut all = Vec::new();
     let mut write: Option<(&Heard, &Felt)> = None;

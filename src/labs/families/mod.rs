@@ -1,8 +1,10 @@
-//! The families lab: single-leader, multi-leader and leaderless replication under the same traffic and the same faults.
+//! Replication strategies lab: compares single-leader, multi-leader and leaderless replication under the same workload
+//! and faults.
 //!
-//! `settings` are what a link carries. `run` puts it to the model, once for each family. `words` says what comes of it,
-//! `challenge` what goals ask, `moment` what stands in a picture at a time. The rest is Yew: the `drawing` of a moment,
-//! the `view` with the families at one playhead, and the `panels` that compare them and say why anybody replicates.
+//! `settings` maps the configuration to the query string, and `run` runs the model once per strategy (a `Family`).
+//! `strings` holds the UI strings, `challenge` checks goals, `snapshot` computes the state at an instant and `live`
+//! implements live mode. The rest is Yew: `svg` draws a snapshot, `view` shows the strategies on one timeline, and the
+//! lazy-loaded `tabs` and `panels` compare them and explain why data is replicated.
 
 mod challenge;
 mod live;
@@ -28,7 +30,7 @@ use settings::FamiliesConfig;
 
 const LAB: Lab = content::rows::FAMILIES;
 
-/// The lab's code.
+/// The lab's descriptor.
 pub const EXHIBIT: Exhibit = Exhibit {
     lab: LAB,
     keys: &lockable::<_, { n_lockable(FamiliesConfig::SETTINGS) }>(FamiliesConfig::SETTINGS),
@@ -52,13 +54,13 @@ pub const EXHIBIT: Exhibit = Exhibit {
 
 later! { pub static PICTURE: PictureQuery = families_picture::families_still(still); }
 
-/// The picture of a scenario, to look at.
+/// Renders the static visualisation for a query.
 fn still(shown: &PictureQuery) -> Html {
     crate::lab_kit::live::still::<FamiliesConfig>(shown)
         .unwrap_or_else(|| view::still_picture(&FamiliesConfig::from_query(&shown.query).0, shown.room))
 }
 
-/// What can be hidden: the parts of the page by their class, each with its heading.
+/// Sections that an embed can hide, as (CSS class, heading).
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
     ("act", labels::DEEDS),

@@ -1,4 +1,4 @@
-//! The panels that compare the families, and those on why anybody replicates.
+//! Tab contents that compare the replication strategies and explain the reasons for replication.
 
 use yew::prelude::*;
 
@@ -13,10 +13,10 @@ use crate::ui::format::fixed;
 use crate::ui::table::{head, row, table, text};
 use crate::ui::widgets::{hint, panel, paragraph, status};
 
-/// The numbers of replicas that are compared.
+/// Replica counts in the throughput table.
 const REPLICAS: [u32; 6] = [1, 2, 3, 5, 10, 20];
 
-/// A row a measure, a column a family.
+/// Renders the comparison table, with a row per measure and a column per strategy.
 pub fn compared(shown: &FamiliesVisit) -> Html {
     let names = FAMILIES.iter().map(|family| text(strings::family(*family)));
     let columns: Vec<Html> = std::iter::once(text(strings::MEASURE)).chain(names).collect();
@@ -29,14 +29,14 @@ pub fn compared(shown: &FamiliesVisit) -> Html {
     panel("compared", strings::COMPARED, vec![table(strings::COMPARED, &columns, rows), hint(strings::COMPARED_HINT)])
 }
 
-/// The three reasons, each with its proof.
+/// Renders the three reasons for replication, each with evidence.
 pub fn why(shown: &FamiliesVisit) -> Html {
     let rows =
         strings::why(&shown.session().config, &shown.run).map(|[wish, brings, proof]| row(wish, vec![brings, proof]));
     panel("why", strings::WHY, vec![table(strings::WHY, &head(&strings::WHY_COLUMNS), rows.to_vec())])
 }
 
-/// What further replicas add, by formula.
+/// Renders the closed-form throughput gain from additional replicas.
 pub fn throughput(shown: &FamiliesVisit) -> Html {
     let config = &shown.session().config;
     panel(
@@ -51,7 +51,7 @@ pub fn throughput(shown: &FamiliesVisit) -> Html {
     )
 }
 
-/// A row for copies of everything and one for parts, a column a number of replicas.
+/// Renders the speed-up by number of replicas, for full replication and for sharding.
 fn multiples(config: &FamiliesConfig) -> Html {
     let columns: Vec<Html> =
         std::iter::once(text(strings::REPLICAS)).chain(REPLICAS.map(|n| text(n.to_string()))).collect();
@@ -61,13 +61,13 @@ fn multiples(config: &FamiliesConfig) -> Html {
     table(strings::THROUGHPUT_TABLE, &columns, rows)
 }
 
-/// What sets the families apart, whatever the run.
+/// Renders the general differences between the strategies, which do not depend on the run.
 pub fn peers() -> Html {
     let rows = strings::PEER_ROWS.map(|[name, rest @ ..]| row(name, rest.map(str::to_owned).to_vec())).to_vec();
     panel("peers", strings::PEERS, vec![table(strings::PEERS, &head(&strings::PEER_COLUMNS), rows)])
 }
 
-/// Where each family can be looked at more closely.
+/// Renders links to each strategy's own lab.
 pub fn in_their_labs() -> Html {
     let link = |(family, id): (&Family, &'static str)| {
         let lab = Route::lab(id);
@@ -77,7 +77,7 @@ pub fn in_their_labs() -> Html {
     panel("closer", strings::CLOSER, vec![paragraph(strings::CLOSER_HINT), html! { <ul>{ for links }</ul> }])
 }
 
-/// The distance, and how each family replicates.
+/// Renders the settings for network latency and for each strategy.
 pub fn settings(shown: &FamiliesVisit) -> Html {
     let keys = ["between", "lat", "acks", "failover", "r", "w", "conflicts", "seed"];
     panel("settings", strings::SETTINGS, vec![fields(shown.session(), "", &keys)])

@@ -1,4 +1,4 @@
-//! The run of a configuration: the same requests and faults, on the same luck, for each family of replication.
+//! Runs each replication strategy with the same requests, faults and seed.
 
 use std::rc::Rc;
 
@@ -16,7 +16,7 @@ use crate::lab_kit::sim::replay::System;
 use crate::lab_kit::sim::{Experiment, fingerprint, held_at};
 use crate::viz::cluster::Kind;
 
-/// A family of replication.
+/// A replication strategy.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Family {
     SingleLeader,
@@ -24,11 +24,11 @@ pub enum Family {
     Leaderless,
 }
 
-/// All families, in teaching order.
+/// All strategies, in teaching order.
 pub const FAMILIES: [Family; 3] = [Family::SingleLeader, Family::MultiLeader, Family::Leaderless];
 
 impl Family {
-    /// Its name in the conditions of challenges.
+    /// Returns the name used in challenge conditions.
     pub fn key(self) -> &'static str {
         match self {
             Family::SingleLeader => "single",
@@ -39,7 +39,7 @@ impl Family {
 }
 
 impl Measure {
-    /// Its name in the conditions of challenges.
+    /// Returns the name used in challenge conditions.
     pub fn key(self) -> &'static str {
         match self {
             Measure::Refused => "refused",
@@ -54,28 +54,28 @@ impl Measure {
     }
 }
 
-/// What came of the scenario under each family.
+/// Results of one scenario under each replication strategy.
 #[derive(Clone, PartialEq)]
 pub struct FamiliesRun {
     /// In the order of [`FAMILIES`].
     pub sides: [Account; 3],
 }
 
-/// What the families are compared by.
+/// A metric by which the strategies are compared.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Measure {
-    /// Operations without an answer that does their work.
+    /// Number of operations that failed or timed out.
     Refused,
-    /// How long nobody led, where somebody has to.
+    /// Time without a leader, for strategies that need one.
     Downtime,
-    /// Acknowledged writes that are nowhere in the end.
+    /// Number of acknowledged writes that were lost.
     Lost,
     StaleReads,
     Conflicts,
-    /// Middle and longest time to an answer.
+    /// Median response time. `Slowest` is the maximum.
     Median,
     Slowest,
-    /// Whether the replicas agree in the end.
+    /// Whether the replicas converged by the end of the run.
     Converged,
 }
 
@@ -92,12 +92,12 @@ pub const MEASURES: [Measure; 8] = [
 ];
 
 impl FamiliesRun {
-    /// Runs all families.
+    /// Runs all strategies.
     pub fn of(config: &FamiliesConfig) -> FamiliesRun {
         FamiliesRun { sides: FAMILIES.map(|family| account(config, family)) }
     }
 
-    /// The same without looking for conflicts, for what the page shows first.
+    /// Runs all strategies but skips conflict detection, which the first render does not need.
     pub fn without_conflicts(config: &FamiliesConfig) -> FamiliesRun {
         fn of<P: Protocol + 'static>(protocol: &P, config: &FamiliesConfig) -> Account {
             Account::without_conflicts(Experiment::of(protocol, &config.setup(), SITES))
@@ -110,12 +110,12 @@ impl FamiliesRun {
         FamiliesRun { sides: FAMILIES.map(side) }
     }
 
-    /// A short name of all traces.
+    /// Returns a short hash of all traces.
     pub fn fingerprint(&self) -> String {
         fingerprint(self.sides.iter().map(|side| &side.experiment))
     }
 
-    /// What stands on the stage.
+    /// Returns the systems to visualise, one per strategy.
     pub fn systems(&self, config: &FamiliesConfig) -> Vec<System> {
         let system = |(family, side): (Family, &Account)| {
             let config = config.clone();
@@ -126,7 +126,7 @@ impl FamiliesRun {
     }
 }
 
-/// How many of something there are; none for what is no count.
+/// Returns the value of a measure that is a count, and `None` for the other measures.
 pub fn count(side: &Account, measure: Measure) -> Option<usize> {
     match measure {
         Measure::Refused => Some(side.n_refused()),
@@ -149,7 +149,7 @@ fn account(config: &FamiliesConfig, family: Family) -> Account {
     }
 }
 
-/// What each replica holds at a time, and whether it is up.
+/// Returns each replica's stored values at time `at`, and whether it is up.
 fn held(config: &FamiliesConfig, family: Family, at: Tick) -> Vec<(Vec<Holding>, bool)> {
     match family {
         Family::SingleLeader => held_at(&config.single_leader(), &config.setup(), at),

@@ -1,4 +1,4 @@
-//! What a run of the lab depends on, a row a setting.
+//! Settings of the replication strategies lab and their query-string encoding.
 
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::latency::Latency;
@@ -18,35 +18,34 @@ use crate::lab_kit::sim::live_params;
 use crate::lab_kit::sim::scenario::{self, Script, Scripted, before_healing};
 use crate::platform::query_values::{Choices, n_clients, ours, parse_latency};
 
-/// Data centres, with one replica and one client each.
+/// Number of data centres, each with one replica and one client.
 pub const SITES: u8 = 3;
-/// How far apart data centres may be, one way.
+/// Maximum one-way latency between data centres.
 const BETWEEN_MAX: Tick = Tick(500_000);
-/// What happens unless the link says otherwise: each data centre writes, one is cut off and both sides go on writing,
-/// the network heals, and everybody looks.
+/// The default scenario: clients write, one data centre is partitioned off while both sides keep writing, the partition
+/// heals, and clients read.
 const STEPS: &str = "0 write c0 x=1;200 write c1 y=1;400 read c2 x;600 partition r2 c2 | r0 r1 c0 c1;\
      620 write c0 x=2;650 write c2 x=3;650 read c2 y;1200 heal;1700 read c1 x;1900 read c2 x";
 
 const CONFLICTS: Choices<Conflicts> =
     &[("lww", Conflicts::LastWriteWins), ("siblings", Conflicts::Siblings), ("merge", Conflicts::Merge)];
 
-/// The lab's configuration.
 #[derive(Debug, Clone, PartialEq)]
 pub struct FamiliesConfig {
-    /// How much longer a message takes from one data centre to another, one way.
+    /// Additional one-way latency between data centres.
     pub between: Tick,
     pub latency: Latency,
-    /// Single-leader: followers that must hold a write.
+    /// Single-leader: number of followers that must acknowledge a write.
     pub acks: u8,
-    /// Single-leader: whether followers replace a leader that does not answer.
+    /// Single-leader: whether followers replace an unresponsive leader.
     pub has_failover: bool,
-    /// Leaderless: answers that a read waits for.
+    /// Leaderless: read quorum.
     pub r: u8,
-    /// Leaderless: answers that a write waits for.
+    /// Leaderless: write quorum.
     pub w: u8,
-    /// Multi-leader and leaderless: what becomes of values that do not replace each other.
+    /// Multi-leader and leaderless: how concurrent writes are resolved.
     pub conflicts: Conflicts,
-    /// The share of operations that are writes, in percent, for the throughput.
+    /// Percentage of operations that are writes. Used only by the throughput formula.
     pub writes: Decimal,
     pub script: Script,
 }
@@ -68,7 +67,7 @@ impl Default for FamiliesConfig {
 }
 
 impl FamiliesConfig {
-    /// One leader, at the first data centre.
+    /// Returns the single-leader protocol, with the leader in the first data centre.
     pub fn single_leader(&self) -> SingleLeader {
         let failover = Failover {
             ping: Tick(100_000),
@@ -85,12 +84,12 @@ impl FamiliesConfig {
         }
     }
 
-    /// A leader at each data centre.
+    /// Returns the multi-leader protocol, with a leader in each data centre.
     pub fn multi_leader(&self) -> MultiLeader {
         MultiLeader { conflicts: self.conflicts, ..MultiLeader::new(SITES) }
     }
 
-    /// No leader: a quorum of the three.
+    /// Returns the leaderless protocol, with quorums over the three replicas.
     pub fn leaderless(&self) -> Leaderless {
         Leaderless {
             conflicts: self.conflicts,
@@ -102,7 +101,7 @@ impl FamiliesConfig {
         }
     }
 
-    /// The cluster and what happens to it, the same for all families.
+    /// Returns the cluster and scenario, which all strategies share.
     pub fn setup(&self) -> Setup {
         let sites = Sites { n: SITES, size: 1, between: self.between };
         let network = NetworkSetup { latency: self.latency, sites: Some(sites), ..NetworkSetup::default() };
@@ -119,12 +118,12 @@ impl FamiliesConfig {
         }
     }
 
-    /// How long a replica waits before it takes another one for down: three times the way there and back.
+    /// Returns the time after which a replica suspects a peer: three round trips, but at least 60 ms.
     fn give_up(&self) -> Tick {
         Tick((6 * self.between.0).max(60_000))
     }
 
-    /// What the runs depend on.
+    /// Returns the configuration without the settings that do not affect the runs.
     pub fn scenario(&self) -> Self {
         FamiliesConfig { writes: Decimal::default(), ..self.timeless() }
     }
@@ -145,7 +144,8 @@ impl Scripted for FamiliesConfig {
         SITES
     }
 
-    /// Right before the network heals, where the families differ most; the end, where it is never healed.
+    /// Starts the playhead just before the partition heals, where the strategies differ most, or at the end if it never
+    /// heals.
     fn opening(&self, end: Tick) -> Tick {
         before_healing(&self.script.steps).unwrap_or(end)
     }

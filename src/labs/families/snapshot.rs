@@ -1,5 +1,4 @@
-//! What stands in the picture of a family at a time: how long everybody has waited, what came of it, and what each
-//! server holds.
+//! State of one replication strategy at an instant: each client's latest request and each replica's stored values.
 
 use faultline_model::checks::Property;
 use faultline_model::history::Operation;
@@ -14,26 +13,26 @@ use crate::lab_kit::sim::replay::System;
 use crate::viz::cluster::state::ClusterState;
 use crate::viz::cluster::{outdated, speech};
 
-/// A family at a time: a city for each data centre, from the first to the last.
+/// State of all data centres at one instant.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Moment {
     pub cities: Vec<City>,
 }
 
-/// A server, and who stands beside it.
+/// A data centre: one replica and its client.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct City {
-    /// Who asked last, of those who live there.
+    /// The local client that made the latest request.
     pub client: u8,
     pub asked: Option<Asked>,
     pub server: Server,
 }
 
-/// What somebody asked last, or lost.
+/// A client's latest request, or its lost write.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Asked {
     pub from: Tick,
-    /// When the answer came, or when the client gave up; none while it waits.
+    /// Time of the response or of the client's timeout. `None` while the request is pending.
     pub until: Option<Tick>,
     pub feeling: Feeling,
     /// `Write x=2`, `Saved x=2`, `x=2 is lost`.
@@ -44,9 +43,9 @@ pub struct Asked {
 pub enum Feeling {
     Waits,
     Fine,
-    /// Got no answer that helps.
+    /// Failed or timed out.
     Unanswered,
-    /// Was told something that does not hold.
+    /// A stale read or a lost write.
     Wronged,
 }
 
@@ -60,7 +59,7 @@ pub struct Server {
     pub held: Vec<Held>,
 }
 
-/// A value that a server holds.
+/// A value stored on a replica.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Held {
     /// `x=2`; where a run has one key, `2`.
@@ -80,7 +79,7 @@ impl Moment {
     pub fn of(system: &System, at: Tick) -> Moment {
         let (recording, state) = (system.film.recording(), ClusterState::on(&system.film, at));
         let holdings = (system.held_at)(at);
-        // What a server keeps for another one does not answer anybody.
+        // Hints are stored for another replica and do not serve reads.
         let served = |(held, is_up): &(Vec<Holding>, bool)| {
             (held.iter().filter(|holding| !holding.is_hint).cloned().collect(), *is_up)
         };
@@ -116,7 +115,7 @@ impl Moment {
     }
 }
 
-/// What the people of a city asked last; first of all a write that is lost.
+/// Returns a site's latest lost write, or else its latest request.
 fn last_asked<'a>(system: &'a System, held: &[(Vec<Holding>, bool)], city: u8, at: Tick) -> Option<&'a Operation> {
     let operations = system.film.recording().operations().iter().rev();
     let own = || operations.clone().filter(|operation| operation.client % SITES == city && operation.invoked <= at);
@@ -133,7 +132,7 @@ fn is_held(held: &[(Vec<Holding>, bool)], write: OpId) -> bool {
     held.iter().any(|(holdings, is_up)| *is_up && holdings.iter().any(|holding| holding.write == write))
 }
 
-/// Whether an operation broke a promise, as far as the run has been judged.
+/// Returns whether an operation violated `property`. Always false until the run has been checked.
 fn has_broken(system: &System, property: Property, op: OpId) -> bool {
     let violations = system.experiment.judged(property).map_or(&[][..], |verdict| verdict.violations.as_slice());
     violations.iter().any(|violation| violation.operations.first() == Some(&op))
@@ -153,9 +152,9 @@ fn asked(system: &System, held: &[(Vec<Holding>, bool)], operation: &Operation, 
     Asked { from, until, feeling, says }
 }
 
-/// What is said of a write that a later one has replaced, in an order that all servers know.
+/// Describes a write that a later write superseded, in an order on which all replicas agree.
 fn replaced(system: &System, held: &[(Vec<Holding>, bool)], write: &Operation) -> Option<String> {
-    // Before the run has been judged, nobody knows whether it was replaced or lost.
+    // Until the run has been checked, a superseded write cannot be told from a lost one.
     system.experiment.judged(Property::NoAckedWriteLost)?;
     if !write.action.is_write() || is_held(held, write.id) {
         return None;
@@ -172,7 +171,7 @@ mod tests {
     use super::*;
     use crate::lab_kit::setting::Config;
 
-    /// What everybody says at the end of a run, a line for each family.
+    /// Returns the clients' labels at the end of a run, one line per strategy.
     fn last_words(query: &str) -> Vec<String> {
         let config = FamiliesConfig::from_query(&crate::platform::query::from_readable(query)).0;
         let systems = FamiliesRun::of(&config).systems(&config);

@@ -1,4 +1,4 @@
-//! The lab's labels and sentences.
+//! UI strings and text report of the replication strategies lab.
 
 use faultline_model::history::{Operation, Value};
 use faultline_model::ids::Endpoint;
@@ -72,43 +72,43 @@ pub const PEER_ROWS: [[&str; 4]; 6] = [
 
 pub const LEADS: &str = "leads";
 
-/// What a server is called.
+/// Returns a replica's display name.
 pub fn letter(server: u8) -> String {
     called(Endpoint::Replica(server))
 }
 
-/// What somebody is called.
+/// Returns a client's display name.
 pub fn name(client: u8) -> String {
     called(Endpoint::Client(client))
 }
 
-/// How long somebody has waited: `84 ms`.
+/// Formats a response time in whole milliseconds: `84 ms`.
 pub fn ms(wait: Tick) -> String {
     format!("{} ms", wait.0 / 1_000)
 }
 
-/// What is said of a write that nobody has any more, though it was confirmed.
+/// Labels an acknowledged write that was lost.
 pub fn lost(write: &Operation) -> String {
     format!("{} is lost", written(write))
 }
 
-/// What is said of a read, such as `Got 1`, that missed a newer value.
+/// Turns the label of a read, such as `Got 1`, into that of a stale read.
 pub fn old(speech: &str) -> String {
     speech.replacen("Got ", "Got old ", 1)
 }
 
-/// What is said of a write that another one has replaced.
+/// Labels a write that was superseded by another.
 pub fn replaced(write: &Operation, by: &Value) -> String {
     format!("{}, then {by}", written(write))
 }
 
-/// `x=2`, or for what adds to a value, what it adds.
+/// Formats a write's operand: `x=2`, or the element that it adds.
 fn written(write: &Operation) -> String {
     let about = write.action.about(write.key);
     about.split_once(' ').map_or(about.as_str(), |(_, operand)| operand).to_owned()
 }
 
-/// What is wrong with a server, in a word or two; nothing for a sound one.
+/// Describes a replica's fault in a word or two. Empty for a healthy replica.
 pub fn trouble(server: &Server) -> String {
     match server.cut_from.as_slice() {
         _ if !server.is_up => "down".to_owned(),
@@ -119,7 +119,7 @@ pub fn trouble(server: &Server) -> String {
     }
 }
 
-/// A server in a sentence: `Server A leads and holds x=2`.
+/// Describes a replica: `Server A leads and holds x=2`.
 pub fn server(id: u8, server: &Server) -> String {
     let held: Vec<&str> = server.held.iter().map(|held| held.text.as_str()).collect();
     let held = if held.is_empty() { "nothing".to_owned() } else { held.join(", ") };
@@ -131,7 +131,7 @@ pub fn server(id: u8, server: &Server) -> String {
     format!("Server {}{trouble}{leads} holds {held}", letter(id))
 }
 
-/// Somebody in a sentence: `Ana, after 84 ms: Saved x=2`.
+/// Describes a client: `Ana, after 84 ms: Saved x=2`.
 pub fn person(city: &City, at: Tick) -> String {
     match &city.asked {
         None => format!("{} has not asked for anything", name(city.client)),
@@ -142,14 +142,14 @@ pub fn person(city: &City, at: Tick) -> String {
     }
 }
 
-/// The whole picture, for who does not see it.
+/// Describes the visualisation for screen readers.
 pub fn picture(moment: &Moment, at: Tick) -> String {
     let people = moment.cities.iter().filter(|city| city.asked.is_some()).map(|city| person(city, at));
     let servers = (0..).zip(&moment.cities).map(|(id, city)| server(id, &city.server));
     people.chain(servers).collect::<Vec<_>>().join(". ") + "."
 }
 
-/// The name of a family.
+/// Returns the name of a replication strategy.
 pub fn family(family: Family) -> &'static str {
     match family {
         Family::SingleLeader => "One leader",
@@ -158,7 +158,7 @@ pub fn family(family: Family) -> &'static str {
     }
 }
 
-/// How a family serves its requests.
+/// Describes how a strategy serves requests.
 pub fn protocol(config: &FamiliesConfig, family: Family) -> String {
     let FamiliesConfig { acks, r, w, .. } = config;
     match family {
@@ -176,7 +176,7 @@ pub fn protocol(config: &FamiliesConfig, family: Family) -> String {
     }
 }
 
-/// What a measure is called.
+/// Returns the label of a measure.
 pub fn measure(measure: Measure) -> &'static str {
     match measure {
         Measure::Refused => "Requests without an answer",
@@ -190,7 +190,7 @@ pub fn measure(measure: Measure) -> &'static str {
     }
 }
 
-/// What a measure comes to under a family.
+/// Formats the value of a measure for one strategy.
 pub fn value(config: &FamiliesConfig, of: Family, side: &Account, measure: Measure) -> String {
     match (measure, count(side, measure)) {
         (_, Some(count)) => count.to_string(),
@@ -201,7 +201,8 @@ pub fn value(config: &FamiliesConfig, of: Family, side: &Account, measure: Measu
     }
 }
 
-/// How long nobody led who reached the followers that must confirm a write; without leaders nobody has to.
+/// Formats the time during which no leader could reach enough followers to acknowledge a write. It does not apply to
+/// leaderless replication.
 fn downtime(config: &FamiliesConfig, of: Family, recording: &dyn Recording) -> String {
     let n_needed = if of == Family::SingleLeader { config.acks + 1 } else { 1 };
     match reigns(recording).is_empty() {
@@ -210,7 +211,7 @@ fn downtime(config: &FamiliesConfig, of: Family, recording: &dyn Recording) -> S
     }
 }
 
-/// What becomes of conflicting writes, for the list.
+/// Returns the label of a conflict-resolution strategy.
 pub fn conflicts(conflicts: Conflicts) -> &'static str {
     match conflicts {
         Conflicts::LastWriteWins => "last write wins",
@@ -219,12 +220,12 @@ pub fn conflicts(conflicts: Conflicts) -> &'static str {
     }
 }
 
-/// What a switch says.
+/// Returns the label of an on/off setting.
 pub fn switch(is_on: bool) -> &'static str {
     if is_on { "on" } else { "off" }
 }
 
-/// Why anybody replicates: the wish, what a copy brings, and the proof.
+/// Returns the reasons for replication as rows of goal, benefit and evidence.
 pub fn why(config: &FamiliesConfig, run: &FamiliesRun) -> [[String; 3]; 3] {
     let near =
         format!("several leaders {}, one leader {} (median answer)", median(&run.sides[1]), median(&run.sides[0]));
@@ -246,17 +247,17 @@ pub fn why(config: &FamiliesConfig, run: &FamiliesRun) -> [[String; 3]; 3] {
     ]
 }
 
-/// How many times what one replica manages so many do.
+/// Formats the throughput of `n` replicas as a multiple of one replica's.
 pub fn times(config: &FamiliesConfig, n: u32) -> String {
     fixed(speedup(n, config.writes), 2)
 }
 
-/// What no number of replicas exceeds.
+/// Formats the speed-up limit given by Amdahl's law.
 pub fn limit(config: &FamiliesConfig) -> String {
     speedup_limit(config.writes).map_or_else(|| "no limit".to_owned(), |limit| fixed(limit, 2))
 }
 
-/// What the throughput comes to, in a sentence.
+/// Summarises in one sentence how throughput scales.
 pub fn throughput(config: &FamiliesConfig) -> String {
     let bound = match speedup_limit(config.writes) {
         Some(limit) => format!("and no number of replicas does more than {} times", fixed(limit, 2)),
@@ -270,7 +271,8 @@ pub fn throughput(config: &FamiliesConfig) -> String {
     )
 }
 
-/// The outcome as lines of text; what evidence is held against. Each family's lines begin with its name.
+/// Formats the outcome as plain text, prefixing each strategy's lines with its name. Evidence in the content files is
+/// checked against this report.
 pub fn report(config: &FamiliesConfig, run: &FamiliesRun) -> String {
     let mut lines = vec![
         format!("Between data centres: {}", span(config.between)),
@@ -286,11 +288,11 @@ pub fn report(config: &FamiliesConfig, run: &FamiliesRun) -> String {
         family_lines.extend(strings::log(&side.experiment));
         lines.extend(family_lines.into_iter().map(|line| format!("{}: {line}", family(of))));
     }
-    // Authors write plain spaces.
+    // Content files use ordinary spaces.
     lines.join("\n").replace('\u{a0}', " ")
 }
 
-// What the conditions of challenges ask.
+// --- Challenge conditions
 
 pub fn goal(of: Family, by: Measure, is_max: bool, limit: usize, now: usize) -> String {
     let relation = if is_max { strings::AT_MOST } else { strings::AT_LEAST };

@@ -1,8 +1,8 @@
-//! The picture of a family: three cities, with a person and a server in each. Beside everybody stands how long the
-//! answer has taken, as a bar. All bars of a run have one scale, so the families are compared by looking.
+//! Replay-mode SVG of one replication strategy: three data centres, each with a client, a replica and a response-time
+//! bar. All bars in a run share one scale, so that the strategies can be compared at a glance.
 //!
-//! Messages between cities go along a cable beside the servers. Where there is little room the cities stand side by
-//! side, and the families below each other.
+//! Messages between data centres travel along a network link beside the replicas. On small viewports the data centres
+//! are side by side and the strategies are stacked.
 
 use faultline_model::ids::Endpoint;
 use faultline_model::tick::Tick;
@@ -21,11 +21,11 @@ use crate::viz::cluster::{briefly, fitting, still_marks};
 use crate::viz::playback::Playhead;
 use crate::viz::primitives::{machine, text};
 
-/// The room of a picture.
+/// Size of the visualisation.
 const WIDE: Size = Size { width: 272, height: 432 };
 const SMALL: Size = Size { width: 358, height: 106 };
 
-/// Where the parts of a city stand, in units of the picture.
+/// Positions of one data centre's elements, in SVG units.
 #[derive(Debug, Clone, Copy)]
 struct Plan {
     is_small: bool,
@@ -33,7 +33,7 @@ struct Plan {
     /// The upper left corner of the bar, and how long and how high it may be.
     bar: [i32; 2],
     room: [i32; 2],
-    /// Where the cable of the city's server meets the others.
+    /// Point at which the replica joins the network link.
     cable: [i32; 2],
     server: [i32; 2],
     half: [i32; 2],
@@ -69,7 +69,7 @@ impl Plan {
         if is_small { SMALL } else { WIDE }
     }
 
-    /// The size of its letters: large for numbers, small for the rest.
+    /// Returns the large font size, for numbers, and the small one.
     fn letters(&self) -> [i32; 2] {
         if self.is_small { [14, 13] } else { [19, 15] }
     }
@@ -81,7 +81,7 @@ impl Plan {
     }
 }
 
-/// The longest that anybody waits in a run, whatever the family.
+/// Returns the longest response time under any strategy.
 pub fn longest(systems: &[System]) -> Tick {
     let waits = systems.iter().flat_map(|system| {
         let end = system.film.end();
@@ -91,7 +91,7 @@ pub fn longest(systems: &[System]) -> Tick {
     waits.max().unwrap_or_default()
 }
 
-/// Where everybody stands, and so the ways of the messages.
+/// Returns the endpoint positions, which determine the message paths.
 pub fn layout(n_clients: u8, is_small: bool) -> Layout {
     let spot = |endpoint, [x, y]: [i32; 2]| Place { endpoint, x, y, half_width: 0, half_height: 0, port: 0 };
     let server = |id: u8| spot(Endpoint::Replica(id), Plan::of(id, is_small).cable);
@@ -100,15 +100,15 @@ pub fn layout(n_clients: u8, is_small: bool) -> Layout {
     Layout { size: Plan::size(is_small), places, n_replicas: SITES, frames: Vec::new() }
 }
 
-/// What a picture is drawn from, besides its moment.
+/// Rendering options for a snapshot.
 pub struct View<'a> {
     pub name: &'static str,
     pub at: Tick,
-    /// See [`longest`].
+    /// See [`longest_wait`].
     pub longest: Tick,
     pub is_small: bool,
     pub desk: &'a Desk,
-    /// What moves the bars of those who wait, if anything does.
+    /// Playhead that animates the bars of pending requests, if any.
     pub playhead: Option<&'a Playhead>,
 }
 
@@ -125,9 +125,9 @@ pub fn picture(moment: &Moment, view: &View, marks: Html) -> Html {
     }
 }
 
-/// The families of a run at a time, each under its name, to look at.
+/// Renders all strategies at time `at` as one static SVG.
 pub fn beside_each_other(systems: &[System], at: Tick, is_small: bool) -> Html {
-    /// The room for a name.
+    /// Height reserved for a strategy's name.
     const NAME: i32 = 28;
     let (size, longest, desk) = (Plan::size(is_small), longest(systems), Desk::default());
     // A gap between those side by side.
@@ -170,7 +170,7 @@ fn parts(moment: &Moment, view: &View) -> Html {
     }
 }
 
-/// The cable between the cities, with its way to each server.
+/// Returns the path of the network links between the data centres.
 fn wire(is_small: bool) -> String {
     let [first, .., last] = [0, 1, SITES - 1].map(|city| Plan::of(city, is_small));
     let mut d = format!("M{} {}L{} {}", first.cable[0], first.cable[1], last.cable[0], last.cable[1]);
@@ -193,7 +193,7 @@ fn drawn_city(id: u8, city: &City, view: &View) -> Html {
     }
 }
 
-/// Somebody with the wait. Who has not asked for anything stands aside.
+/// Renders a client and its response time.
 fn somebody(plan: &Plan, city: &City, view: &View) -> Html {
     let (pick, class, side) = view.desk.standing(Endpoint::Client(city.client));
     let mood = match city.asked.as_ref().map(|asked| asked.feeling) {
@@ -215,7 +215,7 @@ fn somebody(plan: &Plan, city: &City, view: &View) -> Html {
     }
 }
 
-/// How long somebody has waited, to scale, and what came of it.
+/// Renders a request's response-time bar and result.
 fn waiting(plan: &Plan, asked: &Asked, view: &View) -> Html {
     let ([x, y], [_, height], [large, small]) = (plan.bar, plan.room, plan.letters());
     let class = match asked.feeling {
@@ -276,7 +276,7 @@ fn grow(playhead: &Playhead, [rect, number]: [&NodeRef; 2], asked: Asked, plan: 
     });
 }
 
-/// What is broken ends here.
+/// Returns the path of the crack that marks a failure.
 fn crack([x, y]: [i32; 2], is_small: bool) -> String {
     if is_small {
         format!("M{} {}l-5 8 7 2-5 8", x + 3, y - 9)
@@ -285,7 +285,7 @@ fn crack([x, y]: [i32; 2], is_small: bool) -> String {
     }
 }
 
-/// A server with what it holds. Who leads has a second frame.
+/// Renders a replica with its stored values. A leader has a double border.
 fn machine_of(plan: &Plan, id: u8, server: &Server, desk: &Desk) -> Html {
     let (pick, class, side) = desk.standing(Endpoint::Replica(id));
     let ([x, y], [half_width, half_height]) = (plan.server, plan.half);
@@ -323,7 +323,7 @@ fn machine_of(plan: &Plan, id: u8, server: &Server, desk: &Desk) -> Html {
     }
 }
 
-/// What a server holds: cards, the older ones dashed.
+/// Renders a replica's stored values as cards, with stale ones dashed.
 fn shelf(plan: &Plan, server: &Server, has_note: bool) -> Html {
     let ([x, y], [half_width, _]) = (plan.server, plan.half);
     let right = x + half_width - 5;

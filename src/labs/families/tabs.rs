@@ -1,4 +1,5 @@
-//! What is fetched once the pictures stand: what can be done to a server, and all that the lab offers below.
+//! Lazy-loaded chunk of the replication strategies lab: the property checks, the action menu and the tabs below the
+//! visualisation.
 
 use std::rc::Rc;
 
@@ -26,7 +27,7 @@ use crate::viz::cluster::controls::{Offer, Offers};
 use crate::viz::cluster::place_in;
 use crate::viz::playback::Playhead;
 
-/// What the parts below share.
+/// Props of the lazy-loaded tabs.
 #[derive(Clone)]
 pub struct FamiliesVisit {
     pub scene: Scene<FamiliesConfig>,
@@ -56,7 +57,7 @@ thread_local! {
     static RUN: Newest<FamiliesConfig, FamiliesRun> = const { Newest::none() };
 }
 
-/// Judges the runs: the pictures mark what was lost.
+/// Runs the property checks, so that the visualisation can mark lost writes. Renders nothing.
 pub fn judged(scene: &Scene<FamiliesConfig>) -> Html {
     for system in scene.systems.iter() {
         system.experiment.verdicts();
@@ -75,7 +76,6 @@ static PANELS: Panels<FamiliesVisit> = Panels {
     report: |of| strings::report(of.scene.config(), &of.run),
 };
 
-/// All that the lab offers.
 pub fn drawers(scene: &Scene<FamiliesConfig>) -> Html {
     scene.drawers(FamiliesVisit::of(scene), &PANELS)
 }
@@ -97,7 +97,7 @@ fn marked(shown: &FamiliesVisit) -> Html {
     challenges(super::LAB.id, |name, value| condition(name, value, &shown.session().config, &shown.run))
 }
 
-/// What can be done to all systems at the playhead.
+/// Renders the menu of actions, which apply to all strategies at the playhead.
 pub fn deeds(scene: &Scene<FamiliesConfig>) -> Html {
     let asks = [
         Offer { label: strings::WRITE_X, key: ours("x"), action: None },

@@ -1,4 +1,5 @@
-//! The lab's page: the families side by side at one playhead, the story beside them, everything else below.
+//! Page component of the replication strategies lab: the strategies side by side on one timeline, with the story beside
+//! them and the tabs below.
 
 use faultline_model::tick::Tick;
 use yew::prelude::*;
@@ -29,7 +30,7 @@ later! { static DRAWERS: FamiliesScene = families_below::families_drawers(tabs::
 
 later! { static LIVING: Session<FamiliesConfig> = families_living::families_living(live::page); }
 
-/// The lab: a run that ends, or one in which people go on and on.
+/// The lab's root component. Chooses between replay mode and live mode.
 #[component]
 pub fn FamiliesLab() -> Html {
     use_run(&LIVING, |session| html! { <Staged {session} /> })
@@ -40,7 +41,7 @@ fn Staged(Visit { session }: &Visit<FamiliesConfig>) -> Html {
     let systems = use_memo(session.config.scenario(), |config| FamiliesRun::without_conflicts(config).systems(config));
     let scene = use_scene(session, systems);
     let (deeds, judged, drawers) = (use_later(&DEEDS), use_later(&JUDGED), use_later(&DRAWERS));
-    // First: the pictures mark what is found.
+    // Run the checks first, because the visualisation marks the violations they find.
     let judged = judged.of(&scene);
     let pictures = html! { <>{ pictures(&scene, deeds.of(&scene)) }{ judged }</> };
     scene.view(Page {
@@ -52,12 +53,12 @@ fn Staged(Visit { session }: &Visit<FamiliesConfig>) -> Html {
     })
 }
 
-/// Whether the cities stand side by side in a picture, and not below each other.
+/// Returns whether to use the compact layout, in which the data centres are side by side instead of stacked.
 pub fn is_small(room: Room) -> bool {
     room.is_narrow || room.is_low
 }
 
-/// The families side by side. What can be done happens to all of them; the first has the menu.
+/// Renders the strategies side by side. Only the first has the action menu, but actions apply to all.
 fn pictures(scene: &FamiliesScene, menu: Html) -> Html {
     let menus = std::iter::once(menu).chain(std::iter::repeat_with(nothing));
     let longest = longest(&scene.systems);
@@ -77,7 +78,7 @@ fn picture(scene: &FamiliesScene, system: &System, longest: Tick, menu: Html) ->
     let (moment, at) = (Moment::of(system, playhead.at), playhead.at);
     let view = View { name, at, longest, is_small, desk: &desk, playhead: Some(playhead) };
     let cluster = Cluster { film, kinds, holdings: &[], size: layout.size, wrong: &[], sites: None, label: name };
-    // Prerendered, the messages stand in the picture.
+    // When prerendering, draw the messages into the SVG itself.
     let marks = if IS_LIVE { nothing() } else { still_marks(film, kinds, &layout, at) };
     let drawn = svg::picture(&moment, &view, marks);
     html! {
@@ -88,7 +89,7 @@ fn picture(scene: &FamiliesScene, system: &System, longest: Tick, menu: Html) ->
     }
 }
 
-/// The pictures of a scenario, to look at.
+/// Renders the static visualisation for a configuration.
 pub fn still_picture(config: &FamiliesConfig, room: Room) -> Html {
     let systems = FamiliesRun::of(config).systems(config);
     let at = config.shown_at(end(&films(&systems)));

@@ -1,4 +1,4 @@
-//! The bits as buttons, which lie over those of the picture.
+//! Toggle buttons that overlay the bits in the visualisation and flip them.
 
 use faultline_model::error_codes::N_BITS;
 use yew::prelude::*;
@@ -8,7 +8,7 @@ use super::strings;
 use crate::lab_kit::session::Session;
 use crate::platform::browser;
 
-/// The buttons. Tab reaches them as one, and the arrow keys lead from bit to bit.
+/// The grid of bit buttons. It uses a roving tabindex: Tab enters the grid once, and the arrow keys move between bits.
 #[component]
 pub fn Bits(props: &BitsProps) -> Html {
     let session = &props.session;
@@ -46,7 +46,7 @@ pub fn Bits(props: &BitsProps) -> Html {
                 aria-label={strings::bit(session.config.message, number)} aria-pressed={is_flipped.to_string()} />
         }
     };
-    // The story moves them as it moves other settings.
+    // Highlight the grid when a story step changes the bits, as for any other setting.
     let is_marked = session.is_marked("flips").then_some("marked");
     html! {
         <>

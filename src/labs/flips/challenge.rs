@@ -1,4 +1,5 @@
-//! Goals that the page marks: which checks are fooled, which repair the message, and by how many changed bits.
+//! Challenge conditions of the error-codes lab: which codes miss, detect or correct the errors, and how many bits are
+//! flipped.
 
 use faultline_model::error_codes::{CheckOutcome, Code};
 
@@ -7,7 +8,7 @@ use super::settings::FlipsConfig;
 use super::strings;
 use crate::lab_kit::challenges::Condition;
 
-/// Marks one condition; none that this lab does not know.
+/// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, config: &FlipsConfig) -> Option<Condition> {
     let n_flips = config.arriving_flips().count_ones();
     let all = |is_so: fn(CheckOutcome) -> bool, say: fn(&[Code]) -> String| {

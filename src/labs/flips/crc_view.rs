@@ -1,4 +1,4 @@
-//! The picture of a long message with its checksum, as SVG: rows of tiny bits, and those that CRC-32 misses.
+//! SVG of a long message and its CRC-32 as a grid of bits, highlighting an error pattern that the CRC does not detect.
 
 use faultline_model::error_codes::{Code, N_BITS};
 use yew::prelude::*;
@@ -7,7 +7,7 @@ use super::run::hidden;
 use super::strings;
 use crate::viz::primitives::text;
 
-/// How far the map of a long message reaches down, where it begins, and the room for a bit.
+/// Geometry of the bit grid, in SVG units. `pitch` is the space per bit.
 struct Map {
     size: [i32; 2],
     top: i32,
@@ -16,10 +16,10 @@ struct Map {
     type_size: i32,
 }
 
-/// So many bits stand in a row of a long message.
+/// Bits per row.
 const ROW: u32 = N_BITS;
 
-/// The picture.
+/// Renders a message of `length` bits.
 pub fn drawing(length: u32, is_narrow: bool) -> Html {
     let n = length + Code::Crc.n_check();
     let n_rows = n.div_ceil(ROW) as i32;
@@ -46,7 +46,7 @@ pub fn drawing(length: u32, is_narrow: bool) -> Html {
 }
 
 impl Map {
-    /// Bits in a row, from one up to another: a dashed line.
+    /// Renders the bits `from..to` as dashed lines, one per row.
     fn bits(&self, class: &'static str, from: u32, to: u32) -> Html {
         let [wide, high] = self.pitch;
         let row = |row: u32| {
@@ -66,7 +66,7 @@ impl Map {
         self.top + self.pitch[1] * row as i32 + self.pitch[1] / 2
     }
 
-    /// A changed bit.
+    /// Renders the marker of a flipped bit.
     fn mark(&self, bit: u32) -> Html {
         let x = self.left + self.pitch[0] * (bit % ROW) as i32 + self.pitch[0] / 2;
         let [x, y] = [x, self.y(bit / ROW)].map(|n| n.to_string());

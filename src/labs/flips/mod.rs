@@ -1,8 +1,9 @@
-//! The lab `flips`: some bits of a message change on the way. Which checks notice, and which can repair it?
+//! Error detection and correction lab: flips bits of a message in transit and shows which codes detect or correct the
+//! damage. It compares a parity bit, an additive checksum, CRC-32, a Hamming code (ECC memory) and Reed–Solomon.
 //!
-//! There is neither time nor luck in a verdict: `settings` are what a link carries, and `run` asks each code of the
-//! model. `words` says what came of it, and `challenge` marks goals: all pure. `drawing`, `long`, `bits`, `view`
-//! and `below` are Yew.
+//! The verdicts involve neither time nor randomness. `settings` maps the configuration to the query string, `run`
+//! decodes the message with each code, `strings` holds the UI strings and `challenge` checks goals. These modules are
+//! pure. `svg`, `crc_view`, `bits`, `view` and the lazy-loaded `tabs` are Yew.
 
 mod bits;
 mod challenge;
@@ -25,7 +26,7 @@ use settings::FlipsConfig;
 
 const LAB: Lab = content::rows::FLIPS;
 
-/// The lab's code.
+/// The lab's descriptor.
 pub const EXHIBIT: Exhibit = Exhibit {
     lab: LAB,
     keys: &lockable::<_, { n_lockable(FlipsConfig::SETTINGS) }>(FlipsConfig::SETTINGS),
@@ -47,7 +48,7 @@ pub const EXHIBIT: Exhibit = Exhibit {
 
 later! { pub static PICTURE: PictureQuery = flips_picture::flips_still(still); }
 
-/// The picture of a scenario, to look at.
+/// Renders the static visualisation for a query.
 fn still(shown: &PictureQuery) -> Html {
     let config = FlipsConfig::from_query(&shown.query).0;
     match config.is_long() {
@@ -56,7 +57,7 @@ fn still(shown: &PictureQuery) -> Html {
     }
 }
 
-/// What can be hidden: the parts of the page by their class, each with its heading.
+/// Sections that an embed can hide, as (CSS class, heading).
 const PARTS: &[Knob] = &[
     ("beside", strings::CONTROLS),
     ("ways", strings::WAYS),

@@ -1,4 +1,4 @@
-//! What comes of a configuration: what each code makes of the message, and what a long message can hide from CRC-32.
+//! Decodes the corrupted message with each code, and finds error patterns that CRC-32 misses in long messages.
 
 use std::sync::OnceLock;
 
@@ -8,24 +8,24 @@ use faultline_model::prng::{Fnv1a, short_name};
 
 use super::settings::FlipsConfig;
 
-/// What a code makes of the message.
+/// Result of decoding the message with one code.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Judged {
     pub code: Code,
     pub outcome: CheckOutcome,
-    /// The message that the bank trusts, if it trusts any.
+    /// The message that the receiver accepts, or `None` if it rejects it.
     pub trusted: Option<u64>,
-    /// What comes of all ways to change as many bits; none if no bit changed.
+    /// Distribution of outcomes over all error patterns with as many flipped bits. `None` if no bit is flipped.
     pub parts: Option<Parts>,
 }
 
-/// What comes of the message with one code, and which message the bank then trusts, if any.
+/// Decodes the message with one code. Returns the outcome and the message that the receiver accepts, if any.
 pub fn judge(config: &FlipsConfig, code: Code) -> (CheckOutcome, Option<u64>) {
     let flips = Block { message: config.arriving_flips(), check: 0 };
     code.judge(config.message, flips, config.lost.into())
 }
 
-/// What each code makes of the message.
+/// Decodes the message with each code.
 pub fn judged(config: &FlipsConfig) -> Vec<Judged> {
     let n_flips = config.arriving_flips().count_ones();
     let judged = |code: Code| {
@@ -36,11 +36,11 @@ pub fn judged(config: &FlipsConfig) -> Vec<Judged> {
     CODES.into_iter().map(judged).collect()
 }
 
-/// How many changed bits are looked for in long messages.
+/// Weights (numbers of flipped bits) of the error patterns searched for in long messages.
 pub const HIDDEN: [u32; 3] = [3, 4, 5];
 
-/// The fewest changed bits that a message of so many bits can hide from CRC-32, counted back from the last bit of the
-/// checksum. None if CRC-32 notices every change of up to five.
+/// Returns the lowest-weight error pattern that CRC-32 misses in a message of `length` bits, as positions counted back
+/// from the checksum's last bit. Returns `None` if it detects all errors of up to five bits.
 pub fn hidden(length: u32) -> Option<&'static [u32]> {
     static SHORTEST: OnceLock<Vec<Vec<u32>>> = OnceLock::new();
     let find = || HIDDEN.into_iter().filter_map(|n_flips| crc::unnoticed(crc::IEEE, n_flips)).collect();
@@ -48,15 +48,15 @@ pub fn hidden(length: u32) -> Option<&'static [u32]> {
     SHORTEST.get_or_init(find).iter().find(has_room).map(Vec::as_slice)
 }
 
-/// For each of [`HIDDEN`], the longest message in which CRC-32 and CRC-32C notice every such change, as
-/// [`crc::longest`] says it.
+/// Returns, for each of [`ERROR_WEIGHTS`], the longest message in which CRC-32 and CRC-32C detect every error of that
+/// weight. See [`crc::longest`].
 pub fn longest() -> &'static [[Option<u32>; 2]; 3] {
     static LONGEST: OnceLock<[[Option<u32>; 2]; 3]> = OnceLock::new();
     let both = |n_flips| [crc::IEEE, crc::CASTAGNOLI].map(|polynomial| crc::longest(polynomial, n_flips));
     LONGEST.get_or_init(|| HIDDEN.map(both))
 }
 
-/// A short name of what came of it all.
+/// Returns a short hash of all outcomes.
 pub fn fingerprint(config: &FlipsConfig) -> String {
     let mut hash = Fnv1a::default();
     for (outcome, trusted) in CODES.map(|code| judge(config, code)) {

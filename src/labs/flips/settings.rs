@@ -1,4 +1,4 @@
-//! What a run of the lab depends on, a row a setting.
+//! Settings of the error-codes lab and their query-string encoding.
 
 use faultline_model::error_codes::{N_BITS, N_CHARACTERS};
 
@@ -6,21 +6,20 @@ use super::strings;
 use crate::lab_kit::setting::{Config, Control, Count, Setting, Text, Whole, keeps_trace, place, row};
 use crate::platform::query::shortened;
 
-/// The longest packet that Ethernet carries has so many bits.
+/// Length of the largest Ethernet payload, in bits.
 const LENGTH_MAX: u32 = 12_000;
 
-/// The lab's configuration.
 #[derive(Debug, Clone, PartialEq)]
 pub struct FlipsConfig {
-    /// Eight characters, the first one highest.
+    /// Eight ASCII characters, big-endian.
     pub message: u64,
-    /// The bits of the message that change on the way.
+    /// Mask of the message bits that are flipped in transit.
     pub flips: u64,
-    /// So many of the last characters never arrive.
+    /// Number of trailing characters that are lost (erasures).
     pub lost: u8,
-    /// Bits of the message. Of a longer one than Ana's, only CRC-32 is shown.
+    /// Message length in bits. Above 64, only the CRC-32 view is shown.
     pub length: u32,
-    /// The fingerprint of what whoever shared the link saw.
+    /// Fingerprint of the run at the time its URL was shared.
     pub trace: Option<String>,
 }
 
@@ -31,12 +30,12 @@ impl Default for FlipsConfig {
 }
 
 impl FlipsConfig {
-    /// The changed bits among those that arrive.
+    /// Returns the mask of flipped bits, excluding those in lost characters.
     pub fn arriving_flips(&self) -> u64 {
         self.flips & !((1 << (8 * self.lost)) - 1)
     }
 
-    /// Whether a long message is shown in the place of Ana's.
+    /// Returns whether the CRC-32 view replaces the eight-character message.
     pub fn is_long(&self) -> bool {
         self.length > N_BITS
     }
@@ -87,7 +86,7 @@ fn parse_message(text: &str) -> Result<u64, String> {
     Ok(bytes.fold(0, |message, byte| message << 8 | u64::from(byte)))
 }
 
-/// Whether a character can be seen, or is a space.
+/// Returns whether a byte is printable ASCII, including the space.
 pub fn is_shown(byte: &u8) -> bool {
     (b' '..=b'~').contains(byte)
 }
@@ -96,7 +95,7 @@ fn show_message(message: &u64) -> String {
     String::from_utf8_lossy(&message.to_be_bytes()).trim_end().to_owned()
 }
 
-/// Bits by number, from 0 for the first one of the first character.
+/// Parses bit numbers separated by hyphens. Bit 0 is the most significant bit of the first character.
 fn parse_flips(text: &str) -> Result<u64, String> {
     let add = |flips: u64, number: &str| {
         let bit = mask(number.trim().parse().ok().filter(|number| *number < N_BITS)?);
@@ -113,7 +112,7 @@ fn show_flips(flips: &u64) -> String {
     numbers.map(|number| number.to_string()).collect::<Vec<_>>().join("-")
 }
 
-/// The bit of that number.
+/// Returns the mask of the bit with the given number.
 pub fn mask(number: u32) -> u64 {
     1 << (N_BITS - 1 - number)
 }

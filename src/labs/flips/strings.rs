@@ -1,4 +1,4 @@
-//! The lab's labels, and its outcome in sentences.
+//! UI strings and text report of the error-codes lab.
 
 use faultline_model::error_codes::{CODES, CheckOutcome, Code, N_CHARACTERS};
 use faultline_model::maths::codes::Part;
@@ -33,7 +33,7 @@ pub const FLIPS_LABEL: &str = "Changed bits";
 pub const LOST_LABEL: &str = "Last characters that never arrive";
 pub const LENGTH_LABEL: &str = "Length of the message in bits";
 
-/// A code, as people call it.
+/// Returns the display name of a code.
 pub fn code(code: Code) -> &'static str {
     match code {
         Code::Parity => "Parity bit",
@@ -44,7 +44,7 @@ pub fn code(code: Code) -> &'static str {
     }
 }
 
-/// What a receiver says.
+/// Returns the receiver's verdict. An undetected error looks the same as no error.
 pub fn verdict(outcome: CheckOutcome) -> &'static str {
     match outcome {
         CheckOutcome::Unchanged | CheckOutcome::Unnoticed => "nothing is wrong",
@@ -54,22 +54,22 @@ pub fn verdict(outcome: CheckOutcome) -> &'static str {
     }
 }
 
-/// A character as it is shown. Many changed ones are none that can be seen.
+/// Converts a byte for display. Flipped bits often make it unprintable, in which case it becomes a dot.
 pub fn character(byte: u8) -> char {
     if is_shown(&byte) { char::from(byte) } else { '·' }
 }
 
-/// A character by itself, where a space would be nothing.
+/// Formats a single character, making a space visible.
 pub fn letter(byte: u8) -> String {
     if byte == b' ' { '␣' } else { character(byte) }.to_string()
 }
 
-/// A message as it is shown.
+/// Formats a message for display.
 pub fn message(message: u64) -> String {
     message.to_be_bytes().map(character).iter().collect::<String>().trim_end().to_owned()
 }
 
-/// What arrives, with a gap for each character that does not.
+/// Formats the received message, with an underscore for each lost character.
 pub fn arriving(config: &FlipsConfig) -> String {
     let all = (config.message ^ config.flips).to_be_bytes().map(character);
     let n = (N_CHARACTERS - u32::from(config.lost)) as usize;
@@ -77,7 +77,7 @@ pub fn arriving(config: &FlipsConfig) -> String {
     all[..n].iter().copied().chain(gaps).collect::<String>().trim_end().to_owned()
 }
 
-/// A part of all ways: `76.0 %`, or the interval of a sample.
+/// Formats a share of all error patterns: `76.0 %` if exact, or a confidence interval if sampled.
 pub fn part(part: Part) -> String {
     let percent = |share: f64, decimals| fixed(share * 100.0, decimals);
     match part {
@@ -90,17 +90,17 @@ pub fn part(part: Part) -> String {
     }
 }
 
-/// `1 bit`, `2 bits`.
+/// Formats a number of bits: `1 bit`, `2 bits`.
 pub fn bits(n: u32) -> String {
     format!("{} bit{}", grouped(n.into()), if n == 1 { "" } else { "s" })
 }
 
-/// What the figures beside the verdicts are about.
+/// Returns the caption of the rates beside the verdicts.
 pub fn ways(config: &FlipsConfig) -> String {
     format!("of all ways to change {}", bits(config.arriving_flips().count_ones()))
 }
 
-/// A verdict with the sign that says whether it is right.
+/// Prefixes a verdict with a symbol that shows whether it is correct.
 pub fn signed(outcome: CheckOutcome) -> String {
     let sign = match outcome {
         CheckOutcome::Unchanged | CheckOutcome::Repaired => '✓',
@@ -110,14 +110,14 @@ pub fn signed(outcome: CheckOutcome) -> String {
     format!("{sign} {}", verdict(outcome))
 }
 
-/// A verdict in a sentence, with the message that the bank trusts.
+/// Describes a code's verdict and the message that the receiver accepts.
 pub fn line(judged: &Judged) -> String {
     let trusted =
         judged.trusted.map_or_else(|| "asks Ana again".to_owned(), |text| format!("reads “{}”", message(text)));
     format!("{}: {}, the bank {trusted}", code(judged.code), verdict(judged.outcome))
 }
 
-/// The verdicts in a line.
+/// Summarises how many codes were fooled.
 pub fn summary(all: &[Judged]) -> String {
     let n = all.iter().filter(|judged| judged.outcome.is_fooled()).count();
     match n {
@@ -126,14 +126,15 @@ pub fn summary(all: &[Judged]) -> String {
     }
 }
 
-/// The picture for those who do not see it.
+/// Describes the visualisation for screen readers.
 pub fn picture(config: &FlipsConfig, all: &[Judged]) -> String {
     let sent = message(config.message);
     let lines = all.iter().map(line).collect::<Vec<_>>().join(". ");
     format!("Ana sends “{sent}”, and “{}” arrives. {lines}.", arriving(config))
 }
 
-/// What a long message can hide from CRC-32: what is shown, what is always noticed, and what is not.
+/// Returns the captions of the CRC-32 view: its heading, the errors that are always detected, and the one that is
+/// missed.
 pub fn long(length: u32) -> [String; 3] {
     let noticed = |n| format!("CRC-32 notices every change of up to {}.", bits(n));
     let [noticed, hidden] = match hidden(length) {
@@ -146,12 +147,12 @@ pub fn long(length: u32) -> [String; 3] {
     [format!("A message of {}, and its CRC-32", bits(length)), noticed, hidden]
 }
 
-/// The length of a message up to which a checksum is safe.
+/// Formats the maximum message length that a checksum protects.
 pub fn up_to(length: Option<u32>) -> String {
     length.map_or_else(|| "any length".to_owned(), |length| grouped(length.into()))
 }
 
-/// The outcome as lines of text, fit for a document; also what evidence is held against.
+/// Formats the outcome as plain text for export. Evidence in the content files is checked against this report.
 pub fn report(config: &FlipsConfig) -> String {
     if config.is_long() {
         return long(config.length).join("\n").trim_end().to_owned();
@@ -167,7 +168,7 @@ pub fn report(config: &FlipsConfig) -> String {
     lines.join("\n")
 }
 
-/// Goals of challenges.
+/// Describes the challenge condition that `codes` are fooled.
 pub fn goal_fooled(codes: &[Code]) -> String {
     format!("Fooled: {}", names(codes))
 }
@@ -192,14 +193,14 @@ fn names(codes: &[Code]) -> String {
     codes.iter().map(|of| code(*of)).collect::<Vec<_>>().join(", ")
 }
 
-/// The codes with these words, as challenges say them: `parity sum`.
+/// Parses the code names in a challenge condition: `parity sum`.
 pub fn codes(words: &str) -> Option<Vec<Code>> {
     const WORDS: [&str; 5] = ["parity", "sum", "crc", "ecc", "reed-solomon"];
     let code = |word: &str| WORDS.iter().position(|of| *of == word).map(|at| CODES[at]);
     words.split(' ').map(code).collect()
 }
 
-/// A bit's name: `Bit 4 of character 6, “1”`.
+/// Returns a bit's accessible name: `Bit 4 of character 6, “1”`.
 pub fn bit(message: u64, number: u32) -> String {
     let (at, bit) = (number / 8, number % 8);
     let character = character(message.to_be_bytes()[at as usize]);

@@ -1,6 +1,7 @@
-//! The picture as SVG: the message as rows of bits, a character each, and beside it what each check makes of it.
+//! SVG of the message as one row of bits per character, next to each code's verdict.
 //!
-//! Changed bits are solid. So is a message that the bank trusts with reason; one that nobody sent has a frame.
+//! Flipped bits are solid. A correctly accepted message is a solid card, and a corrupt one that was accepted is
+//! outlined.
 
 use faultline_model::error_codes::{CheckOutcome, N_CHARACTERS};
 use faultline_model::maths::codes::Part;
@@ -11,26 +12,27 @@ use super::settings::{FlipsConfig, mask};
 use super::strings;
 use crate::viz::primitives::text;
 
-/// The sizes of an arrangement, in the picture's own units.
+/// Dimensions of one layout, in SVG units.
 struct Frame {
     size: [i32; 2],
-    /// Where the bits begin, and from one to the next. `flips.css` lays the buttons over them, in parts of the size.
+    /// Origin of the bit grid. `pitch` is the distance between bits. `flips.css` overlays the buttons at the same
+    /// positions, as fractions of `size`.
     bits: [i32; 2],
     pitch: [i32; 2],
-    /// The middles of the characters that were sent, and of those that arrive.
+    /// X coordinates of the sent and the received characters.
     letters: [i32; 2],
-    /// Where the checks begin: their left and right edge, and the middle of the first; then from one to the next.
+    /// Left and right edge of the list of codes, and the y coordinate of its first row.
     checks: [i32; 3],
     check_pitch: i32,
-    /// From there to a check's name and to its verdict.
+    /// Offset of a code's name within its row. `verdict` is the offset of its verdict.
     name: [i32; 2],
     verdict: [i32; 2],
-    /// What the bank reads: the middle and the size of its card.
+    /// X coordinate of the centre of the card that shows the accepted message.
     card: i32,
     card_size: [i32; 2],
-    /// The bar below a check, from its middle.
+    /// Vertical offset of the bar below a code.
     bar: i32,
-    /// The sizes of letters: of heads and figures, of names and cards, of verdicts, of bits.
+    /// Font sizes of headings and rates, names and cards, verdicts, and bits.
     type_sizes: [i32; 4],
 }
 
@@ -63,7 +65,7 @@ const NARROW: Frame = Frame {
     type_sizes: [13, 13, 13, 15],
 };
 
-/// The picture.
+/// Renders the message and the codes' results.
 pub fn drawing(config: &FlipsConfig, judged: &[Judged], is_narrow: bool) -> Html {
     let frame = if is_narrow { &NARROW } else { &WIDE };
     let [width, height] = frame.size;
@@ -109,7 +111,7 @@ impl Frame {
         self.size[0] > 600
     }
 
-    /// A row of bits between the character that was sent and the one that arrives.
+    /// Renders one row: the sent character, its bits and the received character.
     fn character(&self, config: &FlipsConfig, at: u32) -> Html {
         let sent = config.message.to_be_bytes()[at as usize];
         let arrives = (config.message ^ config.flips).to_be_bytes()[at as usize];
@@ -151,7 +153,7 @@ impl Frame {
         }
     }
 
-    /// A check with its verdict, what the bank then reads, and how often it would be fooled.
+    /// Renders a code's verdict, the accepted message and the rate of undetected errors.
     fn check(&self, judged: &Judged, at: usize) -> Html {
         let [left, right, first] = self.checks;
         let y = first + self.check_pitch * at as i32;
@@ -186,7 +188,7 @@ impl Frame {
         }
     }
 
-    /// What the bank reads, if it trusts the message.
+    /// Renders the message that the receiver accepts, or its request to resend.
     fn card(&self, judged: &Judged, y: i32) -> Html {
         let [width, height] = self.card_size;
         let (class, verdict) = match judged.trusted {

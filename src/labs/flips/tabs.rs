@@ -1,4 +1,4 @@
-//! What is fetched once the picture stands: all that the lab offers below it.
+//! Lazy-loaded chunk of the error-codes lab: the tabs below the visualisation.
 
 use std::rc::Rc;
 
@@ -19,7 +19,7 @@ use crate::ui::widgets::{hint, nothing, panel};
 
 const LONG_DRAWER: &str = "drawer-long";
 
-/// What the drawers are made from.
+/// Props of the lazy-loaded tabs.
 #[derive(Clone)]
 pub struct FlipsVisit {
     pub session: Session<FlipsConfig>,
@@ -37,14 +37,13 @@ static PANELS: Panels<FlipsVisit> = Panels {
     report: |of| strings::report(&of.session.config),
 };
 
-/// All that the lab offers.
 pub fn drawers(of: &FlipsVisit) -> Html {
     of.frame.drawers(of, &PANELS, &of.session.stamp(), |of| {
         of.session.config.to_signed_query(&fingerprint(&of.session.config))
     })
 }
 
-/// What comes of all ways to change as many bits, for each check.
+/// Renders each code's outcomes over all error patterns with the current number of flipped bits.
 fn ways(all: &[Judged]) -> Html {
     let line = |judged: &Judged| {
         let parts = judged.parts.map(|parts| [parts.repaired, parts.noticed, parts.fooled].map(strings::part));
@@ -55,7 +54,8 @@ fn ways(all: &[Judged]) -> Html {
     panel("ways", strings::WAYS, vec![hint(strings::WAYS_HINT), table(strings::WAYS, &head(&strings::WAYS_HEAD), rows)])
 }
 
-/// Up to which length a message is safe. Finding out takes a moment, so it waits until somebody looks.
+/// Renders the maximum message length that each CRC protects. The search is slow, so it only runs while the tab is
+/// open.
 fn long(is_open: bool) -> Html {
     let figures = || {
         let line = |(n_flips, lengths): (u32, &[Option<u32>; 2])| {

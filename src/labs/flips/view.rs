@@ -1,4 +1,5 @@
-//! The lab's page: the bits and what each check makes of them first, the story beside them, everything else below.
+//! Page component of the error-codes lab: the bits and each code's verdict, with the story beside them and the tabs
+//! below.
 
 use yew::prelude::*;
 
@@ -18,7 +19,7 @@ use crate::ui::widgets::{changing, tool};
 
 later! { static DRAWERS: FlipsVisit = flips_below::flips_drawers(tabs::drawers); }
 
-/// The lab.
+/// The lab's root component.
 #[component]
 pub fn FlipsLab() -> Html {
     let session = use_session::<FlipsConfig>();
@@ -47,7 +48,7 @@ pub fn FlipsLab() -> Html {
     frame.view(&session, page)
 }
 
-/// All verdicts in a line that unfolds, and the way back to the message as it was sent.
+/// Renders the collapsible verdict summary and the button that restores the original message.
 fn verdicts(session: &Session<FlipsConfig>, all: &[Judged]) -> Html {
     let look = |is_fooled: bool| if is_fooled { ("broken", "✗") } else { ("holds", "✓") };
     let (class, sign) = look(all.iter().any(|judged| judged.outcome.is_fooled()));

@@ -1,4 +1,4 @@
-//! Goals that the page marks.
+//! Challenge conditions of the self-healing lab.
 
 use faultline_model::kubernetes::{PlatformOutcome, Settings};
 
@@ -7,7 +7,7 @@ use super::strings;
 use crate::lab_kit::challenges::Condition;
 use crate::platform::query_values::parse_choice;
 
-/// Marks one condition; none that this lab does not know.
+/// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, settings: &Settings, outcome: &PlatformOutcome) -> Option<Condition> {
     let number = || value.parse::<u32>().ok();
     let within = |after: Option<u32>| Some(after.is_some_and(|after| Some(after) <= number()));

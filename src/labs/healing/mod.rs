@@ -1,8 +1,10 @@
-//! The lab on self-healing: something breaks, grows or is replaced, and Kubernetes takes its time to put it right.
+//! Self-healing lab: how long Kubernetes takes to recover from a node failure, a load spike, a bad rolling update, a
+//! slow database or a crash loop. It covers reconciliation, liveness and readiness probes, pod eviction and
+//! autoscaling.
 //!
-//! `settings` are what a link carries. `run` puts it to the model and makes it ready for the timeline. `picture` and
-//! `cups` say what is drawn, `words` what it comes to, and `challenge` marks goals. The rest is Yew: the `drawing`, the
-//! `view` of the page, and what is fetched later, `below`.
+//! `settings` maps the configuration to the query string, and `run` runs the model and builds the playback index.
+//! `view_model` and `pods` compute what is drawn, `strings` holds the UI strings and `challenge` checks goals. The rest
+//! is Yew: `view` (the page), `svg` and the lazy-loaded `tabs`.
 
 mod challenge;
 mod pods;
@@ -25,7 +27,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::HEALING;
 
-/// The lab's code.
+/// The lab's descriptor.
 pub const EXHIBIT: Exhibit = Exhibit {
     lab: LAB,
     keys: &lockable::<_, { n_lockable(HealingConfig::SETTINGS) }>(HealingConfig::SETTINGS),
@@ -45,12 +47,12 @@ pub const EXHIBIT: Exhibit = Exhibit {
 
 later! { pub static PICTURE: PictureQuery = healing_picture::healing_still(still); }
 
-/// The picture of a scenario, to look at.
+/// Renders the static visualisation for a query.
 fn still(shown: &PictureQuery) -> Html {
     view::still_picture(&HealingConfig::from_query(&shown.query).0, shown.room)
 }
 
-/// What can be hidden: the parts of the page by their class, each with its heading.
+/// Sections that an embed can hide, as (CSS class, heading).
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
     ("beside", timeline_page::SETTINGS),

@@ -1,17 +1,18 @@
-//! The nodes with their pods at a moment. A pod is a cup, filled as far as it is busy; what does not fit runs over.
+//! Layout and SVG paths of the pods on their nodes. Each pod is drawn as a cup that is filled to its utilisation and
+//! overflows when the pod is overloaded.
 
 use faultline_model::kubernetes::{Moment, PlatformOutcome, PodMoment, Settings, Stage};
 
 use super::view_model::Layout;
 
-/// The sizes of cups, from the largest one.
+/// Candidate pod sizes, largest first.
 const SIZES: [i32; 9] = [44, 34, 26, 20, 16, 12, 9, 6, 4];
 
-/// Where each pod of a run stands. It keeps its place while it is there.
+/// Position of every pod in a run. A pod keeps its slot for its lifetime.
 pub struct Places {
-    /// By id: a place on the pod's node.
+    /// Each pod's slot on its node, indexed by pod id.
     places: Vec<usize>,
-    /// The middles of the nodes, and their size.
+    /// Centres of the nodes.
     pub nodes: Vec<[i32; 2]>,
     pub node_size: [i32; 2],
     size: i32,
@@ -19,22 +20,23 @@ pub struct Places {
     rows: i32,
 }
 
-/// The pods at a moment, as paths.
+/// SVG paths of the pods at one instant.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Cups {
-    /// Those that work, how far they are filled, and what runs over.
+    /// Outlines of running pods. `filled` is their utilisation and `overflow` their overload.
     pub working: String,
     pub filled: String,
     pub over: String,
-    /// Those that do not: starting, on a silent node, or waiting for their next start.
+    /// Outlines of starting pods. `unreachable` is for pods on a failed node, and `paused` for those in restart
+    /// backoff.
     pub starting: String,
     pub away: String,
     pub paused: String,
-    /// Places without a pod.
+    /// Empty slots.
     pub free: String,
-    /// A corner of each pod with the new version.
+    /// Corner marks of pods that run the new version.
     pub new: String,
-    /// Strokes across those that cannot answer: whether they get requests all the same, or are on a silent node.
+    /// Hatching of pods that receive requests but cannot answer. `idle` is for unreachable pods that receive none.
     pub failing: String,
     pub idle: String,
 }
@@ -65,7 +67,7 @@ impl Places {
         }
     }
 
-    /// The upper left corner of a place on a node.
+    /// Returns the top left corner of a slot on a node.
     fn corner(&self, node: u8, place: usize) -> [i32; 2] {
         let Places { size, columns, rows, .. } = *self;
         let [x, y] = self.nodes[usize::from(node)];
@@ -75,7 +77,7 @@ impl Places {
         [x + at(place % columns, columns), y + at(place / columns, rows)]
     }
 
-    /// The pods at a moment.
+    /// Returns the paths of all pods in a snapshot.
     pub fn cups(&self, moment: &Moment) -> Cups {
         let mut cups = Cups::default();
         for node in 0..self.nodes.len() as u8 {
@@ -107,7 +109,7 @@ impl Places {
                 let high = size * load.min(100) / 100;
                 rect(&mut cups.filled, [x, y + size - high], [size, high]);
                 if load > 100 {
-                    // As much as there is room for.
+                    // Clamp the overflow to the gap above the pod.
                     let over = (size * (load - 100) / 100).clamp(size.min(3), gap(size).max(3));
                     rect(&mut cups.over, [x - 1, y - over], [size + 2, over]);
                 }
@@ -115,7 +117,7 @@ impl Places {
             _ if pod.is_asked => hatch(&mut cups.failing, corner, size),
             Stage::Unreachable => hatch(&mut cups.idle, corner, size),
             Stage::Paused => {
-                // The sign for a pause.
+                // Draw a pause symbol.
                 let (part, top) = (size / 3, y + size / 3);
                 cups.paused += &format!("M{} {top}v{part}M{} {top}v{part}", x + part + 1, x + size - part - 1);
             }
@@ -128,7 +130,7 @@ impl Places {
     }
 }
 
-/// The room between two cups.
+/// Returns the gap between pods of a given size.
 fn gap(size: i32) -> i32 {
     size * 3 / 11
 }
@@ -137,7 +139,7 @@ fn rect(path: &mut String, [x, y]: [i32; 2], [width, height]: [i32; 2]) {
     *path += &format!("M{x} {y}h{width}v{height}h-{width}z");
 }
 
-/// Strokes across a cup, from its left and lower side to its upper and right one.
+/// Appends diagonal hatching over a pod.
 fn hatch(path: &mut String, [x, y]: [i32; 2], size: i32) {
     let apart = (size / 6).max(3);
     for at in (apart..2 * size).step_by(apart as usize) {
@@ -146,7 +148,7 @@ fn hatch(path: &mut String, [x, y]: [i32; 2], size: i32) {
     }
 }
 
-/// The first place on its node that was free when a pod was made, by the pods' ids.
+/// Assigns each pod the first slot that was free on its node when it was created. The result is indexed by pod id.
 fn places(outcome: &PlatformOutcome) -> Vec<usize> {
     let mut places: Vec<usize> = Vec::new();
     for moment in &outcome.moments {
@@ -154,7 +156,7 @@ fn places(outcome: &PlatformOutcome) -> Vec<usize> {
         for pod in moment.pods.iter().skip_while(|pod| usize::from(pod.id) < n_known) {
             let others = moment.pods.iter().filter(|other| other.node == pod.node && other.id < pod.id);
             let taken: Vec<usize> = others.map(|other| places[usize::from(other.id)]).collect();
-            // Some may have come and gone within a second.
+            // Ids may be skipped by pods that were created and deleted within one second.
             places.resize(usize::from(pod.id), 0);
             places.push((0..).find(|place| !taken.contains(place)).unwrap_or_default());
         }

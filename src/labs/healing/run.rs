@@ -1,5 +1,5 @@
-//! The run of a configuration: worked out once for a picture that is drawn at many moments, and made ready for the
-//! playhead, which stops wherever something happened.
+//! Runs the Kubernetes model and builds the playback index. The last run is cached, because it is rendered at many
+//! playhead positions.
 
 use std::rc::Rc;
 
@@ -14,12 +14,12 @@ thread_local! {
     static NEWEST: Newest<Settings, PlatformOutcome> = const { Newest::none() };
 }
 
-/// What a run comes to.
+/// Runs the model, or returns the cached result if the settings are unchanged.
 pub fn outcome(settings: &Settings) -> Rc<PlatformOutcome> {
     NEWEST.with(|newest| newest.of(settings, run))
 }
 
-/// The run for the timeline.
+/// Builds the playback index, with a stop at each event.
 pub fn film(settings: &Settings, outcome: &PlatformOutcome) -> Rc<Film> {
     let stops = outcome.events.iter().map(|event| (seconds(event.at_s), event.what.to_string()));
     event_list::film(stops.collect(), outcome.fingerprint(), seconds(settings.end_s.into()))

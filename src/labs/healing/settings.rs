@@ -1,4 +1,4 @@
-//! What a run of the lab depends on, a row a setting.
+//! Settings of the self-healing lab and their query-string encoding.
 
 use faultline_model::kubernetes::{Settings, Trouble, Version};
 use faultline_model::tick::Tick;
@@ -7,7 +7,7 @@ use super::strings;
 use crate::lab_kit::setting::{Choice, Config, Count, Place, Setting, Span, Switch, Whole, keeps_trace, place, row};
 use crate::platform::query_values::Choices;
 
-/// What goes wrong or changes, as links say it.
+/// Incidents with their names in the query string.
 pub const TROUBLES: Choices<Trouble> = &[
     ("node", Trouble::Silent),
     ("load", Trouble::Load),
@@ -16,11 +16,11 @@ pub const TROUBLES: Choices<Trouble> = &[
     ("bug", Trouble::Bug),
 ];
 const VERSIONS: Choices<Version> = &[("good", Version::Good), ("slow", Version::Slow), ("broken", Version::Broken)];
-/// How busy the autoscaler wants pods to be.
+/// Target utilisations of the autoscaler.
 const TARGETS: Choices<Option<u8>> =
     &[("off", None), ("50", Some(50)), ("60", Some(60)), ("70", Some(70)), ("80", Some(80)), ("90", Some(90))];
 
-// The numbers at which the sliders stop.
+// Slider stops.
 const BUSY: &[u32] = &[10, 20, 30, 40, 50, 60, 67, 70, 75, 80, 85, 90, 95, 100];
 const STARTS: &[u32] = &[1, 5, 10, 20, 30, 45, 60, 90, 120, 180, 300];
 const SLOWS: &[u32] = &[30, 60, 120, 180, 300, 600, 900];
@@ -29,13 +29,12 @@ const TOLERATIONS: &[u32] = &[0, 10, 30, 60, 120, 300, 600];
 const PERCENTS: &[u32] = &[0, 10, 20, 25, 30, 50, 75, 100];
 const LENGTHS: &[u32] = &[3, 5, 8, 10, 15, 20, 30, 45, 60];
 
-/// The lab's configuration.
 #[derive(Debug, Clone, PartialEq)]
 pub struct HealingConfig {
     pub run: Settings,
-    /// Where the playhead stands at first; none for the end.
+    /// Initial playhead position. `None` means the end of the run.
     pub at: Option<Tick>,
-    /// The fingerprint of the run that whoever shared the link saw.
+    /// Fingerprint of the run at the time its URL was shared.
     pub trace: Option<String>,
 }
 
@@ -46,18 +45,17 @@ impl Default for HealingConfig {
 }
 
 impl HealingConfig {
-    /// The end of the run.
     pub fn end(&self) -> Tick {
         seconds(self.run.end_s.into())
     }
 
-    /// Where the playhead stands at first.
+    /// Returns the initial playhead position.
     pub fn shown_at(&self) -> Tick {
         self.at.unwrap_or(self.end()).min(self.end())
     }
 }
 
-/// A time of the run.
+/// Converts whole seconds to ticks.
 pub fn seconds(n: u32) -> Tick {
     Tick(u64::from(n) * Tick::SECOND.0)
 }
@@ -111,14 +109,14 @@ impl Config for HealingConfig {
     keeps_trace!(trace);
 }
 
-/// In per cent of the processor that a pod asked for.
+/// Lens for a pod's utilisation, in per cent of its CPU request.
 const BUSY_PERCENT: Place<HealingConfig, u16> =
     Place { get: |of| of.run.busy_permille / 10, set: |of, percent| of.run.busy_permille = percent * 10 };
 
 const MINUTES: Place<HealingConfig, u16> =
     Place { get: |of| of.run.end_s / 60, set: |of, minutes| of.run.end_s = minutes * 60 };
 
-/// The time of the playhead.
+/// Lens for the playhead position.
 pub const AT: Place<HealingConfig, Tick> =
     Place { get: HealingConfig::shown_at, set: |of, at| of.at = Some(at).filter(|at| *at < of.end()) };
 

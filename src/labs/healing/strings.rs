@@ -1,4 +1,4 @@
-//! The lab's labels and sentences.
+//! UI strings and text report of the self-healing lab.
 
 use faultline_model::kubernetes::closed_form::{answered_s, enough_s, replaced_s, update_room};
 use faultline_model::kubernetes::{Moment, PlatformOutcome, Settings, Stage, TROUBLE_S, Trouble, Version};
@@ -35,7 +35,7 @@ pub const PROBES: &str = "Probes";
 pub const CHANGES: &str = "Updates and autoscaler";
 pub const WHAT: &str = "What happens";
 
-// In the picture.
+// Labels in the visualisation.
 pub const KUBERNETES: &str = "Kubernetes";
 pub const ANSWERED: &str = "answered";
 pub const ALL: &str = "all";
@@ -73,7 +73,7 @@ pub fn target(target: Option<u8>) -> &'static str {
     }
 }
 
-/// The name of a node below it; narrow nodes have only their letter.
+/// Returns a node's label. Narrow nodes show only their letter.
 pub fn node(letter: &str, is_silent: bool, is_narrow: bool) -> String {
     match (is_narrow, is_silent) {
         (true, _) => letter.to_owned(),
@@ -82,7 +82,7 @@ pub fn node(letter: &str, is_silent: bool, is_narrow: bool) -> String {
     }
 }
 
-/// How many requests fail, of a thousand.
+/// Describes a failure rate given in thousandths.
 pub fn part(permille: u32) -> String {
     match permille {
         0 => "No request fails".to_owned(),
@@ -95,7 +95,7 @@ pub fn part(permille: u32) -> String {
     }
 }
 
-/// What Ana says.
+/// Returns the text of Ana's speech bubble.
 pub fn says(permille: u32, is_slow: bool) -> String {
     match permille {
         0 if is_slow => "It’s slow today".to_owned(),
@@ -104,7 +104,7 @@ pub fn says(permille: u32, is_slow: bool) -> String {
     }
 }
 
-/// What Kubernetes does for some time, from the longest way to say it to the shortest.
+/// Returns three labels for an activity of Kubernetes that lasts `for_s` seconds, from longest to shortest.
 pub fn doing(doing: Doing, for_s: u32) -> [String; 3] {
     let short = format!("{for_s}\u{a0}s");
     let long = if for_s.is_multiple_of(60) && for_s > 60 { format!("{} minutes", for_s / 60) } else { short.clone() };
@@ -118,7 +118,7 @@ pub fn doing(doing: Doing, for_s: u32) -> [String; 3] {
     }
 }
 
-/// The picture at a moment, in sentences.
+/// Describes a snapshot for screen readers.
 pub fn moment(settings: &Settings, moment: &Moment) -> String {
     let count = |stage: Stage| moment.pods.iter().filter(|pod| pod.stage == stage).count();
     let mut description = format!("{} pods on {} nodes.", moment.pods.len(), settings.n_nodes);
@@ -143,7 +143,7 @@ pub fn moment(settings: &Settings, moment: &Moment) -> String {
 
 // --- Verdicts and the report
 
-/// A length of time, to a tenth of a second.
+/// Formats milliseconds as seconds with one decimal, rounded down.
 fn tenths(ms: u32) -> String {
     format!("{}.{}\u{a0}s", ms / 1_000, ms / 100 % 10)
 }
@@ -156,7 +156,7 @@ fn after(after_s: Option<u32>) -> String {
     }
 }
 
-/// Who put it right.
+/// Names the component that resolved the incident.
 fn healer(settings: &Settings, outcome: &PlatformOutcome) -> &'static str {
     let is_healed = outcome.answered_after_s().is_some() && outcome.whole_after_s().is_some();
     match settings.trouble {
@@ -170,7 +170,7 @@ fn healer(settings: &Settings, outcome: &PlatformOutcome) -> &'static str {
     }
 }
 
-/// Why something is still wrong at the end.
+/// Explains why the cluster has not recovered by the end of the run.
 fn unhealed(settings: &Settings) -> &'static str {
     match (settings.trouble, settings.version) {
         (Trouble::Load, _) if settings.target_percent.is_none() => {
@@ -183,7 +183,7 @@ fn unhealed(settings: &Settings) -> &'static str {
     }
 }
 
-/// What the run promised, broken promises first.
+/// Returns a verdict for each guarantee, violations first.
 pub fn verdicts(settings: &Settings, outcome: &PlatformOutcome) -> Vec<VerdictLine> {
     let (felt_ms, whole) = (outcome.felt_ms(), outcome.whole_after_s());
     let line = |name: &str, is_kept: bool, sentence: String| VerdictLine {
@@ -206,7 +206,7 @@ pub fn verdicts(settings: &Settings, outcome: &PlatformOutcome) -> Vec<VerdictLi
     lines
 }
 
-/// The results of a run: a name, what it came to, and what a formula says, if there is one.
+/// Returns the rows of the results table: name, simulated value and closed form (empty if there is none).
 pub fn results(settings: &Settings, outcome: &PlatformOutcome) -> Vec<[String; 3]> {
     let range = |[least, most]: [u32; 2]| {
         if least == most { format!("{most}\u{a0}s") } else { format!("{least} to {most}\u{a0}s") }
@@ -252,23 +252,23 @@ pub fn results(settings: &Settings, outcome: &PlatformOutcome) -> Vec<[String; 3
     all.map(|(name, result, closed)| [name.to_owned(), result, closed]).into()
 }
 
-/// The outcome as lines of text; what evidence is held against.
+/// Formats the outcome as plain text. Evidence in the content files is checked against this report.
 pub fn report(settings: &Settings, outcome: &PlatformOutcome) -> String {
     let results = results(settings, outcome).into_iter().map(|[name, result, closed]| match closed.as_str() {
         "" => format!("{name}: {result}"),
         closed => format!("{name}: {result} (closed form: {closed})"),
     });
     let events = outcome.events.iter().map(|event| event.to_string());
-    // Authors write plain spaces.
+    // Content files use ordinary spaces.
     results.chain(events).collect::<Vec<_>>().join("\n").replace('\u{a0}', " ")
 }
 
-/// The time of an event as its button says it.
+/// Formats an event's time for its button in the event log.
 pub fn time(at: Tick) -> String {
     format!("{}\u{a0}s", at.0 / Tick::SECOND.0)
 }
 
-// --- What the conditions of challenges ask
+// --- Challenge conditions
 
 pub fn goal_felt(max: &str, now_ms: u32) -> String {
     format!("It feels like at most {max} s without any answer (now {})", tenths(now_ms))

@@ -1,4 +1,4 @@
-//! The picture of a run as SVG.
+//! SVG rendering of a Kubernetes run: the nodes and pods, the user (Ana) and the chart of answered requests.
 
 use std::rc::Rc;
 
@@ -16,7 +16,7 @@ use crate::viz::playback::Playhead;
 use crate::viz::playback::reveal::{moved, reached};
 use crate::viz::primitives::{machine_of_lines, text};
 
-/// What is drawn of a run, wherever its playhead is.
+/// Renderer for one run. Holds everything that does not depend on the playhead.
 pub struct Drawing {
     settings: Settings,
     outcome: Rc<PlatformOutcome>,
@@ -37,7 +37,7 @@ impl Drawing {
         }
     }
 
-    /// The picture at a moment. A playhead moves it on.
+    /// Renders the run at time `at`. `playhead` animates the chart.
     pub fn at(&self, at: Tick, playhead: Option<&Playhead>) -> Html {
         let Layout { width, height, .. } = self.layout;
         let second = ((at.0 / Tick::SECOND.0) as usize).min(self.outcome.moments.len() - 1);
@@ -54,7 +54,7 @@ impl Drawing {
         }
     }
 
-    /// The nodes with the cables to them.
+    /// Renders the nodes and the network links to them.
     fn nodes(&self, moment: &Moment, second: u32) -> Html {
         let Places { nodes, node_size: size, .. } = &self.places;
         let is_tall = self.layout.is_tall;
@@ -67,7 +67,7 @@ impl Drawing {
             let end = self.layout.nodes[2] - over;
             match (is_silent(node), silent) {
                 (false, _) => cable += &format!("{begin}H{x}V{end}"),
-                // From the node before, if there is one.
+                // Start the dead link at the previous node, if there is one.
                 (true, Some(pod)) if pod.is_asked => {
                     nowhere = match node.checked_sub(1) {
                         Some(before) => format!("M{} {rail}H{x}V{end}", nodes[before][0]),
@@ -100,13 +100,13 @@ impl Drawing {
         }
     }
 
-    /// Whether the last node is silent.
+    /// Returns whether the last node has failed by `second`.
     fn has_silent(&self, second: u32) -> bool {
         self.settings.trouble == Trouble::Silent && second >= TROUBLE_S
     }
 
     fn pods(&self, cups: &Cups) -> Html {
-        // What the mark of a new version means.
+        // Legend for the new-version mark.
         let has_new = !cups.new.is_empty();
         let ([x, y], letter) = if self.layout.is_tall { ([262, 34], 14) } else { ([30, 216], 16) };
         let key = if has_new { format!("M{x} {y}h12v12z") } else { String::new() };
@@ -128,7 +128,7 @@ impl Drawing {
         }
     }
 
-    /// The sign of a fault, on the node that is silent.
+    /// Renders the crack that marks the failed node.
     fn crack(&self, second: u32) -> Html {
         let Places { nodes, node_size: [width, height], .. } = &self.places;
         let [x, y] = nodes[nodes.len() - 1];
@@ -141,7 +141,7 @@ impl Drawing {
         }
     }
 
-    /// Ana stands for all users.
+    /// Renders Ana, who represents all users.
     fn ana(&self, moment: &Moment, second: u32) -> Html {
         let Settings { trouble, slow_s, .. } = self.settings;
         let is_slow = trouble == Trouble::Database && (TROUBLE_S..TROUBLE_S + u32::from(slow_s)).contains(&second);

@@ -1,4 +1,4 @@
-//! What is fetched once the picture stands: the verdicts, and all that the lab offers below.
+//! Lazy-loaded chunk of the self-healing lab: the verdicts and the tabs below the visualisation.
 
 use std::rc::Rc;
 
@@ -17,17 +17,17 @@ use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{once_running, panel};
 use crate::viz::verdicts::folded_verdicts;
 
-/// A run with the settings that it is the run of.
+/// A run together with the session that produced it.
 #[derive(Clone)]
 pub struct HealingRun {
     pub session: Session<HealingConfig>,
     pub outcome: Rc<PlatformOutcome>,
 }
 
-/// What the parts below and beside the picture are made from.
+/// Props of the lazy-loaded views.
 pub type HealingVisit = FilmVisit<HealingRun>;
 
-/// What the run promised, in a line that unfolds.
+/// Renders the collapsible verdict summary.
 pub fn promises(of: &HealingVisit) -> Html {
     of.still(|HealingVisit { run, stage }| {
         folded_verdicts(&strings::verdicts(&run.session.config.run, &run.outcome), &stage.playhead)
@@ -44,7 +44,6 @@ static PANELS: Panels<HealingVisit> = Panels {
     report: |of| strings::report(&of.run.session.config.run, &of.run.outcome),
 };
 
-/// All that the lab offers.
 pub fn drawers(of: &HealingVisit) -> Html {
     of.drawers(&PANELS)
 }

@@ -1,4 +1,4 @@
-//! The lab's page: the run over time, the story and what is chosen most beside it, everything else below.
+//! Page component of the self-healing lab: the timeline, with the story and main controls beside it and the tabs below.
 
 use std::rc::Rc;
 
@@ -23,14 +23,14 @@ static PLAN: Plan<HealingConfig> =
 later! { static PROMISES: HealingVisit = healing_below::healing_promises(tabs::promises); }
 later! { static DRAWERS: HealingVisit = healing_below::healing_drawers(tabs::drawers); }
 
-/// A run, ready to be shown.
+/// A run with everything derived from it for rendering.
 struct DrawnHealing {
     outcome: Rc<PlatformOutcome>,
     film: Rc<Film>,
     drawing: Drawing,
 }
 
-/// The lab.
+/// The lab's root component.
 #[component]
 pub fn HealingLab() -> Html {
     let (session, room) = (use_session::<HealingConfig>(), use_room());
@@ -41,7 +41,7 @@ pub fn HealingLab() -> Html {
     let (promises, drawers) = (use_later(&PROMISES), use_later(&DRAWERS));
     let stage = use_stage(&session, &shown.film, &PLAN);
     let outcome = shown.outcome.clone();
-    // Before that, nobody can know how long it takes.
+    // Show the verdicts only after recovery, since its duration is not known earlier.
     let healed_s = outcome.whole_after_s().max(outcome.answered_after_s()).unwrap_or(u32::MAX / 2);
     let judged_at = seconds(TROUBLE_S + healed_s).min(session.config.end());
     let visit = HealingVisit { run: HealingRun { session, outcome }, stage: stage.clone() };
@@ -57,7 +57,7 @@ pub fn HealingLab() -> Html {
     stage.view(&visit.run.session, &PLAN, parts)
 }
 
-/// The picture of a scenario, to look at.
+/// Renders the static visualisation for a configuration.
 pub fn still_picture(config: &HealingConfig, room: Room) -> Html {
     Drawing::new(&config.run, &outcome(&config.run), room.is_narrow).at(config.shown_at(), None)
 }

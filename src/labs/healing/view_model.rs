@@ -1,17 +1,18 @@
-//! Where things stand, and the run over time: what is answered, and what Kubernetes does meanwhile. Pure.
+//! Pure view model of the self-healing lab: the layout, and the chart of answered requests with what Kubernetes is
+//! doing at each time.
 
 use faultline_model::kubernetes::{EventKind, Moment, PlatformOutcome, Settings, Stage, Trouble, Version};
 
 use super::strings;
 
-/// Where things stand, for a wide page and for a phone. Lengths are units of the drawing.
+/// Positions of the visualisation's elements, in SVG units. There is one layout for wide viewports and one for phones.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Layout {
     pub width: i32,
     pub height: i32,
-    /// The nodes: left, right, top, bottom, and the room between two of them.
+    /// The nodes: left, right, top, bottom and the gap between them.
     pub nodes: [i32; 5],
-    /// What Kubernetes does: top and height.
+    /// The activity bars: top and height.
     pub bars: [i32; 2],
     /// The chart: left, right, top, bottom.
     pub chart: [i32; 4],
@@ -36,40 +37,40 @@ pub const TALL: Layout = Layout {
     is_tall: true,
 };
 
-/// What Kubernetes does.
+/// An activity of the Kubernetes control plane.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Doing {
-    /// A node is silent, and still gets requests.
+    /// A node has failed, but this is not yet detected, so it still receives requests.
     NotNoticing,
-    /// It gets none, and its pods are not replaced yet.
+    /// The failed node receives no requests, but its pods are not evicted until their toleration expires.
     Tolerating,
-    /// New pods start.
-    Making {
-        n: u32,
-    },
-    /// They never get ready.
+    /// New pods are starting.
+    Making { n: u32 },
+    /// The new pods never become ready.
     WaitingForReady,
-    /// Containers start again, or wait until they may.
+    /// Containers are restarting.
     Restarting,
+    /// Containers are waiting for their restart (`CrashLoopBackOff`).
     Pausing,
 }
 
-/// The run over time.
+/// Precomputed paths and labels of the chart.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Curves {
-    /// Paths: the area of what is answered with its line, and strokes for what fails.
+    /// SVG path of the area of answered requests. `answered` is its outline and `missing` the hatching of failed
+    /// requests.
     pub answered_area: String,
     pub answered: String,
     pub missing: String,
-    /// What Kubernetes does: left, width, and as much of it as fits.
+    /// Activity bars as (activity, left, width, longest label that fits).
     pub bars: Vec<(Doing, i32, i32, String)>,
-    /// Words within the chart, with their places.
+    /// Labels inside the chart, with their positions.
     pub notes: Vec<(String, [i32; 2])>,
-    /// Times with their places.
+    /// Time-axis ticks as (label, x).
     pub times: Vec<(String, i32)>,
 }
 
-/// The chart of a run.
+/// Computes the chart of a run.
 pub fn curves(settings: &Settings, outcome: &PlatformOutcome, layout: &Layout) -> Curves {
     let [left, right, top, bottom] = layout.chart;
     let end_s = i32::from(settings.end_s);
@@ -85,7 +86,7 @@ pub fn curves(settings: &Settings, outcome: &PlatformOutcome, layout: &Layout) -
         missing.extend(strokes.map(|x| format!("M{x} {top}V{low}")));
         let note = strings::part(failed);
         if failed >= 20 && to_x - from_x > note.chars().count() as i32 * letter {
-            // Below the line, if there is no room above it.
+            // Put the label below the line if it does not fit above.
             let y = if low - top < 24 { low + 20 } else { (top + low) / 2 + 6 };
             notes.push((note, [(from_x + to_x) / 2, y]));
         }
@@ -100,7 +101,7 @@ pub fn curves(settings: &Settings, outcome: &PlatformOutcome, layout: &Layout) -
     }
 }
 
-/// The parts of a run in which something stays the same; those without anything are left out.
+/// Returns the intervals over which `key` is constant, omitting those where it is `None`.
 fn spans<T: PartialEq>(moments: &[Moment], of: impl Fn(usize, &Moment) -> Option<T>) -> Vec<[usize; 2]> {
     let mut spans = Vec::new();
     let mut since: Option<(usize, T)> = None;
@@ -115,7 +116,7 @@ fn spans<T: PartialEq>(moments: &[Moment], of: impl Fn(usize, &Moment) -> Option
     spans
 }
 
-/// What Kubernetes does in a second, if it does or waits for anything.
+/// Returns what Kubernetes is doing or waiting for in a snapshot, if anything.
 fn doing(settings: &Settings, moment: &Moment) -> Option<Doing> {
     let find = |stage: Stage| moment.pods.iter().find(|pod| pod.stage == stage);
     if let Some(pod) = find(Stage::Unreachable) {
@@ -142,7 +143,7 @@ fn bars(
     let bar = |[from, to]: [usize; 2]| {
         let mut activity = doing(settings, &outcome.moments[from])?;
         if let Doing::Making { n } = &mut activity {
-            // They are made in the second before.
+            // Pods are created one second before they appear as starting.
             let made = outcome.events.iter().filter(|event| (from - 1..to).contains(&(event.at_s as usize)));
             *n = made.map(|event| if let EventKind::Made { n } = event.what { n.into() } else { 0 }).sum();
         }
@@ -154,7 +155,7 @@ fn bars(
     spans.into_iter().filter_map(bar).collect()
 }
 
-/// Some whole minutes.
+/// Returns time-axis ticks at whole minutes.
 fn times(settings: &Settings, layout: &Layout) -> Vec<(String, i32)> {
     let [left, right, ..] = layout.chart;
     let (minutes, n_max) = (i32::from(settings.end_s) / 60, if layout.is_tall { 3 } else { 5 });

@@ -1,4 +1,4 @@
-//! What the conditions of the lab's challenges mean.
+//! Challenge conditions of the failure-detector lab.
 
 use faultline_model::protocols::membership::Death;
 use faultline_model::scenario::{Action, Step};
@@ -11,7 +11,7 @@ use crate::lab_kit::challenges::Condition;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::sim::strings as labels;
 
-/// Marks one condition; none that this lab does not know.
+/// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, config: &MembershipConfig, watched: &Watched) -> Option<Condition> {
     if let Some(row) = MembershipConfig::SETTINGS.iter().find(|row| row.key == name) {
         let now = row.value.write(config);
@@ -39,19 +39,19 @@ pub fn condition(name: &str, value: &str, config: &MembershipConfig, watched: &W
     Some(Condition { words: labels::goal(label, relation, value, &shown), is_met })
 }
 
-/// A time in milliseconds, and as it is shown.
+/// Returns a duration in milliseconds, rounded up, as a number and as text.
 fn lasting(time: Option<Tick>) -> (Option<u64>, String) {
     let ms = time.map(|time| time.0.div_ceil(1_000));
     (ms, ms.map_or_else(|| strings::NOT_YET.to_owned(), |ms| ms.to_string()))
 }
 
-/// How long it took until all knew of every crash; nothing where they do not, or nobody crashed.
+/// Returns the longest time until all nodes knew of a crash. `None` if a crash is still undetected or there was none.
 fn slowest(deaths: &[Death]) -> Option<Tick> {
     let took = deaths.iter().map(|death| Some(death.known? - death.at));
     took.collect::<Option<Vec<Tick>>>()?.into_iter().max()
 }
 
-/// The longest time from holding messages up to the next release.
+/// Returns the longest time from a `hold` step to the next `release`, or to the end of the run.
 fn longest_hold(steps: &[Step], end: Tick) -> Tick {
     let holds = steps.iter().filter(|step| matches!(step.deed, Action::Hold(_)));
     let lasts = |hold: &Step| {

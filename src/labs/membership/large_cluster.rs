@@ -1,4 +1,4 @@
-//! The same crash among many more servers than the picture has room for.
+//! Estimates SWIM's detection time in clusters that are too large for the visualisation.
 
 use faultline_model::job::run;
 use faultline_model::maths::confidence::Mean;
@@ -12,7 +12,7 @@ use crate::lab_kit::session::Session;
 use crate::platform::jobs::{self, use_work};
 use crate::ui::widgets::{hint, panel, status};
 
-/// The mean of each stage, in seconds.
+/// Mean duration of each detection stage, in seconds.
 pub type Means = [Mean; 4];
 
 #[derive(Properties)]
@@ -20,7 +20,7 @@ pub struct CrowdProps {
     pub session: Session<MembershipConfig>,
 }
 
-/// The runs depend on the settings alone, and not on the rest of a visit.
+/// Compares only the configuration, since the rest of the session does not affect the runs.
 impl PartialEq for CrowdProps {
     fn eq(&self, other: &Self) -> bool {
         self.session.config == other.session.config
@@ -36,12 +36,12 @@ fn means(runs: &[Stages]) -> Option<Means> {
     Some([mean(0)?, mean(1)?, mean(2)?, mean(3)?])
 }
 
-/// The same at once, for the report.
+/// Computes the means synchronously, for the text report.
 pub fn sampled(config: &MembershipConfig) -> Option<Means> {
     means(&run(crashes(config)?))
 }
 
-/// How soon a crash is known in a larger cluster, and how often a healthy server is accused there.
+/// Panel that shows the detection time and the false-positive rate in a large cluster.
 #[component]
 pub fn Crowd(CrowdProps { session }: &CrowdProps) -> Html {
     let config = &session.config;

@@ -1,5 +1,5 @@
-//! The lab's living run: servers send each other a sign of life ten times a second, and one that is silent for too long
-//! is taken for dead. Its time passes ten times as fast as elsewhere.
+//! Live mode of the failure-detector lab: nodes exchange heartbeats ten times a second and declare a peer dead after a
+//! timeout. Simulated time runs ten times as fast as in the other labs.
 
 use std::rc::Rc;
 
@@ -143,7 +143,7 @@ impl Living for MembershipConfig {
     }
 }
 
-/// When each server was down.
+/// Returns a history-chart band for each interval in which a node was down.
 fn downs(steps: &[Step]) -> Vec<Band> {
     let mut bands: Vec<(u8, Band)> = Vec::new();
     for step in steps {
@@ -163,7 +163,7 @@ fn downs(steps: &[Step]) -> Vec<Band> {
     bands.into_iter().map(|(_, band)| band).collect()
 }
 
-/// What each server takes for dead, and whether it is down.
+/// Returns a time series for each node: whether it is down, and which peers it considers dead.
 fn servers(beliefs: &Beliefs, steps: &[Step], n: u8) -> Vec<Track<Server>> {
     let mut times: Vec<Tick> =
         beliefs.changes.iter().map(|change| change.at).chain(steps.iter().map(|step| step.at)).collect();
@@ -187,7 +187,7 @@ fn servers(beliefs: &Beliefs, steps: &[Step], n: u8) -> Vec<Track<Server>> {
     servers
 }
 
-/// A mark for each crash once all know of it, and for each server that is taken for dead and lives.
+/// Returns a history-chart mark for each crash that all nodes have detected, and for each false positive.
 fn felt(beliefs: &Beliefs, n: u8) -> Vec<(Felt, String)> {
     let mark = |row, asked, heard, feeling, value, sentence: String| {
         let said_short = sentence.trim_end_matches('.').to_owned();
@@ -216,7 +216,7 @@ fn felt(beliefs: &Beliefs, n: u8) -> Vec<(Felt, String)> {
             all.push(mark(1, death.at, known, Feeling::Fine, Some(after as i64), sentence));
         }
     }
-    // The first who takes a server for dead that lives, and again once it was alive for everybody.
+    // Mark only the first accusation of a live node, until all nodes consider it alive again.
     let is_up = |server: u8, at: Tick| {
         !beliefs.deaths.iter().any(|death| death.replica == server && death.at <= at && !death.is_over)
     };
@@ -240,7 +240,7 @@ fn felt(beliefs: &Beliefs, n: u8) -> Vec<(Felt, String)> {
     all
 }
 
-/// The servers in a ring, each with a cable to all others.
+/// Lays out the nodes in a ring, with a network link between every pair.
 fn board(n: u8, is_tall: bool) -> Board {
     let mut board = Board { is_tall, n_cards: 1, ..Board::default() };
     let (size, frame) = if is_tall { ((390.0, 330.0), (104.0, 66.0)) } else { ((900.0, 360.0), (170.0, 76.0)) };
@@ -255,7 +255,7 @@ fn board(n: u8, is_tall: bool) -> Board {
         for other in one + 1..n {
             let (from, to) = (board.servers[usize::from(one)].at, board.servers[usize::from(other)].at);
             let (dx, dy) = (to.0 - from.0, to.1 - from.1);
-            // From border to border.
+            // Clip the link to the borders of the two boxes.
             let edge = (frame.0 / 2.0 / dx.abs().max(1.0)).min(frame.1 / 2.0 / dy.abs().max(1.0));
             let point = |k: f64| (from.0 + dx * k, from.1 + dy * k);
             let third = (1.0 - 2.0 * edge) / 3.0;

@@ -1,9 +1,11 @@
-//! The lab on failure detectors: a server is silent, and the others have to say whether it is dead.
+//! Failure detection and group membership lab: compares fixed-timeout heartbeats, the phi accrual failure detector and
+//! SWIM gossip. It shows the trade-off between detection time and false positives.
 //!
-//! `settings` are what a link carries. `run` puts it to the model, which says who believed what and when. `drawing`
-//! shows the servers in a ring, with flags towards those that they doubt, and `square` all that they believe. `crowd`
-//! plays the same crash among many more servers. `words` says what comes of it, `challenge` what goals ask; the rest is
-//! Yew.
+//! `settings` maps the configuration to the query string, and `run` runs the model, which records each node's
+//! membership view over time. `svg` draws the nodes in a ring with flags towards the peers they suspect, and
+//! `view_matrix` shows all views. `large_cluster` simulates the same crash in a much larger cluster, and `live`
+//! implements live mode. `strings` holds the UI strings and `challenge` checks goals. `view` is the page, and `tabs` is
+//! lazy-loaded.
 
 mod challenge;
 mod large_cluster;
@@ -28,7 +30,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::MEMBERSHIP;
 
-/// The lab's code.
+/// The lab's descriptor.
 pub const EXHIBIT: Exhibit = Exhibit {
     lab: LAB,
     keys: &lockable::<_, { n_lockable(MembershipConfig::SETTINGS) }>(MembershipConfig::SETTINGS),
@@ -52,13 +54,13 @@ pub const EXHIBIT: Exhibit = Exhibit {
 
 later! { pub static PICTURE: PictureQuery = membership_picture::membership_still(still); }
 
-/// The picture of a scenario, to look at.
+/// Renders the static visualisation for a query.
 fn still(shown: &PictureQuery) -> Html {
     crate::lab_kit::live::still::<MembershipConfig>(shown)
         .unwrap_or_else(|| view::still(&MembershipConfig::from_query(&shown.query).0, shown.room))
 }
 
-/// What can be hidden: the parts of the page by their class, each with its heading.
+/// Sections that an embed can hide, as (CSS class, heading).
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
     ("beside", strings::CONTROLS),

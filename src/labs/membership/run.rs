@@ -1,4 +1,4 @@
-//! The run of a configuration, and what its servers believed.
+//! Runs the membership protocol and extracts each node's view of the cluster.
 
 use std::rc::Rc;
 
@@ -10,18 +10,18 @@ use faultline_model::world::run;
 use super::settings::MembershipConfig;
 use crate::lab_kit::sim::Experiment;
 
-/// A run with what its servers believed.
+/// A run together with its membership views.
 #[derive(Clone)]
 pub struct Watched {
     pub experiment: Experiment,
     pub beliefs: Rc<Beliefs>,
-    /// How many questions and heartbeats there were, and how many messages in all.
+    /// Number of pings and heartbeats. `n_sent` counts all messages.
     pub n_asked: u64,
     pub n_sent: u64,
 }
 
 impl Watched {
-    /// Runs the cluster.
+    /// Simulates the cluster.
     pub fn of(config: &MembershipConfig) -> Watched {
         let protocol = config.protocol();
         let done = run(&protocol, &config.setup());
@@ -32,7 +32,7 @@ impl Watched {
         Watched { experiment: Experiment::after(&protocol, done, config.servers), beliefs, n_asked, n_sent }
     }
 
-    /// So many a second, over the whole run.
+    /// Converts a count into a mean rate per second over the run.
     pub fn a_second(&self, n: u64) -> u64 {
         let length = self.experiment.recording.end().max(Tick(1)).0;
         (n * Tick::SECOND.0 + length / 2) / length

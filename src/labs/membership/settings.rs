@@ -1,4 +1,4 @@
-//! What a run of the lab depends on, a row a setting.
+//! Settings of the failure-detector lab and their query-string encoding.
 
 use faultline_model::decimal::Decimal;
 use faultline_model::ids::REPLICAS_MAX;
@@ -18,12 +18,12 @@ use crate::lab_kit::sim::live_params;
 use crate::lab_kit::sim::scenario::{self, Script, Scripted};
 use crate::platform::query_values::{Choices, millionths, parse_latency, steps_pair};
 
-/// What happens unless the link says otherwise: a server crashes.
+/// The default scenario: one node crashes.
 const STEPS: &str = "1300 crash r3";
-/// The most events of a run: heartbeats from all to all are many.
+/// Event limit of a run. It is high because all-to-all heartbeats generate many events.
 const N_EVENTS_MAX: usize = 300_000;
 
-/// How servers notice a silence.
+/// The failure detector: SWIM, heartbeats with a fixed timeout, or phi accrual.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Way {
     Swim,
@@ -34,28 +34,29 @@ pub enum Way {
 const WAYS: Choices<Way> = &[("swim", Way::Swim), ("timeout", Way::TimeOut), ("phi", Way::Accrual)];
 const INTERVALS: Choices<Intervals> = &[("normal", Intervals::Normal), ("exponential", Intervals::Exponential)];
 
-/// The lab's configuration.
 #[derive(Debug, Clone, PartialEq)]
 pub struct MembershipConfig {
-    /// 3 to [`REPLICAS_MAX`].
+    /// Number of nodes, from 3 to [`REPLICAS_MAX`].
     pub servers: u8,
     pub way: Way,
-    /// SWIM: how many others are asked for help.
+    /// SWIM: number of nodes asked to probe indirectly.
     pub helpers: u8,
-    /// SWIM: the intervals that a suspicion lasts at least.
+    /// SWIM: suspicion multiplier, which scales the minimum suspicion timeout in protocol periods.
     pub patience: u8,
-    /// How often a server asks another one, or sends its heartbeats.
+    /// Time between probes or heartbeats.
     pub interval: Tick,
-    /// SWIM: how long an answer may take until others are asked for help.
+    /// SWIM: time to wait for an ack before probing indirectly.
     pub answer: Tick,
-    /// The time-out of heartbeats.
+    /// Timeout of the fixed-timeout detector.
     pub silence: Tick,
+    /// Phi accrual: the suspicion level at which a node is declared dead.
     pub phi: u8,
+    /// Phi accrual: the assumed distribution of heartbeat inter-arrival times.
     pub intervals: Intervals,
     pub latency: Latency,
-    /// In percent.
+    /// Message loss in per cent.
     pub loss: Decimal,
-    /// The servers of the larger cluster that the run is compared with.
+    /// Size of the large cluster that the run is compared with.
     pub crowd: u32,
     pub script: Script,
 }
@@ -82,12 +83,12 @@ impl Default for MembershipConfig {
 }
 
 impl MembershipConfig {
-    /// SWIM with these settings.
+    /// Returns SWIM's parameters.
     pub fn swim(&self) -> Swim {
         Swim { timeout: self.answer, n_helpers: self.helpers, patience: self.patience, ..Swim::default() }
     }
 
-    /// The protocol with these settings.
+    /// Returns the membership protocol.
     pub fn protocol(&self) -> Membership {
         let detector = match self.way {
             Way::Swim => Detector::Swim(self.swim()),
@@ -97,14 +98,14 @@ impl MembershipConfig {
         Membership { n: self.servers, detector, interval: self.interval }
     }
 
-    /// The cluster and what happens to it. It goes on until a last fault has probably been noticed by all.
+    /// Returns the cluster and scenario. The run continues until all nodes are likely to have detected the last fault.
     pub fn setup(&self) -> Setup {
         let network =
             NetworkSetup { latency: self.latency, loss_ppm: millionths(self.loss), ..NetworkSetup::default() };
         let lasts = match self.way {
             Way::Swim => shortest_suspicion(self.patience, self.servers.into(), self.interval).0 * 3 / 2,
             Way::TimeOut => self.silence.0,
-            // ln 10 intervals for each φ, if they are exponential.
+            // With exponential inter-arrival times, each unit of φ takes ln 10 intervals.
             Way::Accrual => self.interval.0 * u64::from(self.phi) * 5 / 2,
         };
         Setup {
@@ -135,7 +136,8 @@ impl Scripted for MembershipConfig {
         self.servers
     }
 
-    /// A run of one's own is met at its end, the default one while the first servers suspect the crashed one.
+    /// Starts the playhead at the end of a custom scenario. In the default one, starts it while the first nodes suspect
+    /// the crashed node.
     fn opening(&self, end: Tick) -> Tick {
         let is_default = steps_pair(&self.script.steps, STEPS).is_none();
         if is_default { Tick(3_500_000) } else { end }

@@ -1,4 +1,4 @@
-//! The lab's labels and sentences.
+//! UI strings and text report of the failure-detector lab.
 
 use faultline_model::ids::Endpoint;
 use faultline_model::maths::membership::{Intervals, accused, between_accusations, rounds_until_asked};
@@ -40,12 +40,12 @@ pub const LATENCY_HINT: &str = "10ms, 5ms..40ms (even), exp 10ms (exponential)";
 pub const LOSS: &str = "Messages lost, in percent";
 pub const CROWD_SIZE: &str = "Servers in the larger cluster";
 
-// In the picture.
+// Labels in the visualisation.
 pub const SUSPECTS: &str = "suspects";
 pub const SAYS_DEAD: &str = "says: it is dead";
 pub const IS_WRONG: &str = "is wrong";
 pub const HERE: &str = "I’m here!";
-/// What stands behind a name below the picture.
+/// Title of the tab with the view matrix.
 pub const BELIEFS: &str = "Who believes what";
 pub const EACH_ROW: &str = "Each row is what one server believes";
 pub const ALIVE: &str = "alive";
@@ -92,23 +92,23 @@ fn letter(server: usize) -> String {
     called(Endpoint::Replica(server as u8))
 }
 
-/// `6.2 s`.
+/// Formats a duration in seconds with one decimal: `6.2 s`.
 pub fn seconds(time: Tick) -> String {
     let tenths = (time.0 + 50_000) / 100_000;
     format!("{}.{} s", tenths / 10, tenths % 10)
 }
 
-/// So many of all others.
+/// Formats a count out of a total: `3 of 9`.
 pub fn n_of(n: usize, all: usize) -> String {
     format!("{n} of {all}")
 }
 
-/// What they say of a server.
+/// Returns the caption under the count of nodes that declare `server` dead.
 pub fn take_for_dead(server: usize) -> String {
     format!("say: {} is dead", letter(server))
 }
 
-/// What the times below the picture count from.
+/// Names the crash from which the detection times are measured.
 pub fn since(last: Option<&Death>) -> String {
     last.map_or_else(
         || "No server has crashed.".to_owned(),
@@ -116,7 +116,7 @@ pub fn since(last: Option<&Death>) -> String {
     )
 }
 
-/// A server in a sentence: `D is down. Of the others, 3 suspect it, and 2 take it for dead`.
+/// Describes a node and how the others see it: `D is down. Suspected by 3 of the others, taken for dead by 2`.
 pub fn server(moment: &Moment, at: usize) -> String {
     let name = letter(at);
     let is = match (moment.is_up(at), moment.trouble(at)) {
@@ -133,7 +133,7 @@ pub fn server(moment: &Moment, at: usize) -> String {
     }
 }
 
-/// The whole picture, for who does not see it.
+/// Describes the visualisation for screen readers.
 pub fn picture(moment: &Moment) -> String {
     let is_plain = |at: &usize| {
         moment.is_up(*at) && moment.trouble(*at).is_empty() && moment.believed(*at).all(|it| it == State::Alive)
@@ -146,9 +146,9 @@ pub fn picture(moment: &Moment) -> String {
     }
 }
 
-// --- What came of a run
+// --- Verdicts and the report
 
-/// What a failure detector promises.
+/// Returns verdicts on the two properties of a failure detector: completeness and accuracy.
 pub fn verdicts(beliefs: &Beliefs) -> Vec<VerdictLine> {
     let (complete, known) = match beliefs.is_complete() {
         None => (Standing::NotTested, "No server has crashed for good.".to_owned()),
@@ -184,7 +184,7 @@ pub fn verdicts(beliefs: &Beliefs) -> Vec<VerdictLine> {
     ]
 }
 
-/// The outcome as lines of text; what evidence is held against.
+/// Formats the outcome as plain text. Evidence in the content files is checked against this report.
 pub fn report(config: &MembershipConfig, watched: &Watched) -> String {
     let Watched { experiment, beliefs, n_asked, n_sent } = watched;
     let recording = &*experiment.recording;
@@ -225,7 +225,8 @@ pub fn report(config: &MembershipConfig, watched: &Watched) -> String {
     lines.join("\n")
 }
 
-/// A crash with its times: `r3 crashed: suspected after 2.0 s, declared dead after 6.0 s, known to all after 6.2 s`.
+/// Formats the detection of a crash: `r3 crashed: suspected after 2.0 s, declared dead after 6.0 s, known to all after
+/// 6.2 s`.
 fn death(death: &Death) -> String {
     let after = |stage: Option<Tick>, name: &str| match stage {
         Some(at) => format!("{name} after {}", seconds(Tick(at.0.saturating_sub(death.at.0)))),
@@ -240,9 +241,9 @@ fn death(death: &Death) -> String {
     )
 }
 
-// --- Larger clusters, and closed forms
+// --- Large clusters and closed forms
 
-/// The means with their 95 % intervals.
+/// Describes the mean detection times in a cluster of `n` nodes, with their 95 % confidence intervals.
 pub fn crowd(n: u32, means: &Means) -> String {
     let [suspected, declared, known, in_step] =
         means.map(|mean| format!("{} s (±{})", fixed(mean.value, 1), fixed(mean.half, 1)));
@@ -254,7 +255,7 @@ pub fn crowd(n: u32, means: &Means) -> String {
     )
 }
 
-/// How soon somebody asks a crashed server, and how often a healthy one is accused, without any run.
+/// Describes the closed forms for the time until a crashed node is first probed and the time between false accusations.
 pub fn closed_forms(config: &MembershipConfig) -> String {
     let loss = Chance::from_up(f64::from(millionths(config.loss)) / 1e6);
     let every = between_accusations(accused(loss, config.helpers), config.crowd, config.interval);
@@ -269,7 +270,7 @@ pub fn closed_forms(config: &MembershipConfig) -> String {
     )
 }
 
-/// `0.5 s`, `13 s`, `2 h 17 min`, `140 days`.
+/// Formats a duration: `0.5 s`, `13 s`, `2 h 17 min`, `140 days`.
 fn lasts(seconds: f64) -> String {
     let whole = (seconds + 0.5) as u64;
     match whole {
@@ -281,7 +282,7 @@ fn lasts(seconds: f64) -> String {
     }
 }
 
-/// How many messages it takes while nothing happens.
+/// Describes the message load per interval in the absence of faults.
 pub fn messages(config: &MembershipConfig) -> String {
     let n = u64::from(config.servers);
     match config.way {

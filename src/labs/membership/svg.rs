@@ -1,5 +1,5 @@
-//! The picture of a moment: the servers in a ring. Whoever suspects another one raises a flag towards it, and fills the
-//! flag once it takes that server for dead. A red flag is wrong: that server lives, and says so.
+//! Replay-mode SVG of the membership views: the nodes in a ring. A node points a hollow flag at each peer it suspects,
+//! and a solid one at each it has declared dead. A red flag is a false positive.
 
 use std::fmt::Write;
 
@@ -17,10 +17,10 @@ use crate::viz::cluster::state::ClusterState;
 use crate::viz::primitives::{machine, text};
 use crate::viz::strings::called;
 
-/// A moment of a run.
+/// State of the cluster at one instant.
 pub struct Moment {
     pub n: usize,
-    /// What each server believes of each: rows of those who believe.
+    /// Row-major matrix of membership views, with one row per observer.
     pub square: Vec<State>,
     pub state: ClusterState,
 }
@@ -34,7 +34,7 @@ impl Moment {
         self.state.replicas[server].is_up
     }
 
-    /// What those who are up believe of a server, itself left out.
+    /// Returns how each running node other than `about` sees it.
     pub fn believed(&self, about: usize) -> impl Iterator<Item = State> {
         let others = (0..self.n).filter(move |from| *from != about && self.is_up(*from));
         others.map(move |from| self.square[from * self.n + about])
@@ -46,7 +46,7 @@ impl Moment {
         self.state.is_cut(one, other) || self.state.is_cut(other, one)
     }
 
-    /// A word on what else is the matter with a server.
+    /// Returns a one-word label if the node's messages are held or slowed.
     pub fn trouble(&self, server: usize) -> &'static str {
         let me = Endpoint::Replica(server as u8);
         let is_held = |other: usize| self.state.is_held(Endpoint::Replica(other as u8), me);
@@ -58,7 +58,7 @@ impl Moment {
     }
 }
 
-/// Where things stand, in units of the picture.
+/// Dimensions of the ring, in SVG units.
 struct Plan {
     is_tall: bool,
     size: Size,
@@ -93,7 +93,7 @@ impl Plan {
     }
 }
 
-/// Where the servers stand.
+/// Returns the positions of the nodes.
 pub fn layout(n: usize, is_tall: bool) -> Layout {
     let plan = Plan::new(n, is_tall);
     let (half_width, half_height) = plan.half;
@@ -104,7 +104,7 @@ pub fn layout(n: usize, is_tall: bool) -> Layout {
     Layout { size: plan.size, places: (0..n).map(place).collect(), n_replicas: n as u8, frames: Vec::new() }
 }
 
-/// Draws it; what is chosen at the desk is marked.
+/// Renders a snapshot, highlighting the selection in `controls`.
 pub fn picture(moment: &Moment, is_tall: bool, desk: &Desk) -> Html {
     let (plan, n) = (Plan::new(moment.n, is_tall), moment.n);
     let Size { width, height } = plan.size;
@@ -137,10 +137,10 @@ fn cracks(plan: &Plan, moment: &Moment) -> Html {
     html! { <><path class="ring-line" d={ring} /><path class="crack" d={cracks} /></> }
 }
 
-/// A flag of each server that suspects another one, or takes it for dead: it points there.
+/// Renders a flag from each node towards each peer that it suspects or has declared dead.
 fn flags(plan: &Plan, moment: &Moment) -> Html {
     let [mut doubts, mut right, mut wrong] = [const { String::new() }; 3];
-    // Who is cut off from all others doubts them all: those flags would only hide its name.
+    // An isolated node suspects everyone, and those flags would only hide its name.
     let is_alone = |server: usize| moment.believed(server).all(|it| it != State::Alive);
     for (nth, belief) in moment.square.iter().enumerate() {
         let (from, about) = (nth / moment.n, nth % moment.n);
@@ -194,7 +194,7 @@ fn server(plan: &Plan, moment: &Moment, at: usize, desk: &Desk) -> Html {
     }
 }
 
-/// How many take a server for dead, in the middle; and what that server says to it, if it lives.
+/// Renders in the centre how many nodes have declared a peer dead, and that peer's protest if it is alive.
 fn death_count(plan: &Plan, moment: &Moment) -> Html {
     let is_dead = |belief: &State| *belief == State::Dead;
     let doubted = |about: &usize| moment.believed(*about).filter(is_dead).count();
@@ -226,7 +226,7 @@ fn death_count(plan: &Plan, moment: &Moment) -> Html {
     }
 }
 
-/// What the flags mean.
+/// Renders the legend of the flags.
 fn legend(plan: &Plan) -> Html {
     let size = if plan.is_tall { 13 } else { 15 };
     let flag = |nth: i32, class: &'static str, label: &'static str| {

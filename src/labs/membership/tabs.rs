@@ -1,5 +1,4 @@
-//! What is fetched once the picture stands: the promises, what can be done to a server, and all that the lab offers
-//! below.
+//! Lazy-loaded chunk of the failure-detector lab: the verdicts, the action menu and the tabs below the visualisation.
 
 use faultline_model::ids::Endpoint;
 use faultline_model::scenario::{Action, Links, Wait};
@@ -28,7 +27,7 @@ use crate::viz::verdicts::folded_verdicts;
 
 const BELIEFS_DRAWER: &str = "drawer-beliefs";
 
-/// The promises in a line.
+/// Renders the collapsible verdict summary.
 pub fn promises(MembershipVisit { scene, watched }: &MembershipVisit) -> Html {
     let beliefs = watched.beliefs.clone();
     scene.still("promises", move |scene| folded_verdicts(&strings::verdicts(&beliefs), &scene.playhead))
@@ -48,12 +47,11 @@ static PANELS: Panels<MembershipVisit> = Panels {
     report: |of| strings::report(of.scene.config(), &of.watched),
 };
 
-/// All that the lab offers.
 pub fn drawers(of: &MembershipVisit) -> Html {
     of.scene.drawers(of.clone(), &PANELS)
 }
 
-/// Who takes whom for dead at the playhead, once somebody looks.
+/// Renders the view matrix at the playhead, but only while its tab is open.
 fn beliefs(MembershipVisit { scene, watched }: &MembershipVisit) -> Html {
     let (film, at) = (&scene.systems[0].film, scene.playhead.at);
     let beliefs = match scene.frame.has_open(BELIEFS_DRAWER) {
@@ -63,7 +61,7 @@ fn beliefs(MembershipVisit { scene, watched }: &MembershipVisit) -> Html {
     html! { <section class="panel">{ beliefs }</section> }
 }
 
-/// What is chosen less often.
+/// Renders the less common settings.
 fn settings(scene: &Scene<MembershipConfig>) -> Html {
     let (session, config) = (&scene.session, scene.config());
     let own: &[&str] = match config.way {
@@ -78,7 +76,7 @@ fn settings(scene: &Scene<MembershipConfig>) -> Html {
     }
 }
 
-/// What can be done to the cluster at the playhead.
+/// Renders the menu of actions on the cluster at the playhead.
 pub fn deeds(MembershipVisit { scene, .. }: &MembershipVisit) -> Html {
     let offers = Offers { asks: &[], slow: Tick(6 * Tick::SECOND.0), skew_us: None };
     let (system, at) = (&scene.systems[0], scene.playhead.at);
@@ -91,7 +89,7 @@ pub fn deeds(MembershipVisit { scene, .. }: &MembershipVisit) -> Html {
     scene.deeds_at(&offers, &|chosen| place_in(&layout, &system.film, chosen, at), hold)
 }
 
-/// Holds up all messages from and to a server, as a long pause does, or lets them through.
+/// Renders the button that holds or releases all of a node's messages. Holding them simulates a long process pause.
 fn hold(scene: &Scene<MembershipConfig>, replica: u8) -> Html {
     let others: Vec<Endpoint> =
         (0..scene.config().servers).filter(|other| *other != replica).map(Endpoint::Replica).collect();
@@ -111,6 +109,6 @@ fn hold(scene: &Scene<MembershipConfig>, replica: u8) -> Html {
             script.at = Some(playhead.at);
         });
     });
-    // Not by its name: a button that turns into its opposite keeps the focus.
+    // The button is not keyed by its label, so it keeps the focus when it toggles.
     html! { <div class="deeds"><button type="button" {onclick}>{ name }</button></div> }
 }

@@ -1,4 +1,4 @@
-//! The lab's page: who takes whom for dead first, a few settings beside it, everything else below.
+//! Page component of the failure-detector lab: the ring of nodes, with the main controls beside it and the tabs below.
 
 use std::rc::Rc;
 
@@ -25,7 +25,7 @@ use crate::viz::cluster::controls::Desk;
 use crate::viz::cluster::state::ClusterState;
 use crate::viz::cluster::{Cluster, animated};
 
-/// A visit with what came of its run.
+/// Props of the lazy-loaded views: the page and its run.
 #[derive(Clone)]
 pub struct MembershipVisit {
     pub scene: Scene<MembershipConfig>,
@@ -38,7 +38,7 @@ later! { static DRAWERS: MembershipVisit = membership_below::membership_drawers(
 
 later! { static LIVING: Session<MembershipConfig> = membership_living::membership_living(live::page); }
 
-/// The lab: a run that ends, or one in which people go on and on.
+/// The lab's root component. Chooses between replay mode and live mode.
 #[component]
 pub fn MembershipLab() -> Html {
     use_run(&LIVING, |session| html! { <Staged {session} /> })
@@ -69,7 +69,7 @@ fn Staged(Visit { session }: &Visit<MembershipConfig>) -> Html {
     })
 }
 
-/// What is chosen most.
+/// Returns the keys of the main controls for a detector.
 fn chosen(way: Way) -> &'static [&'static str] {
     match way {
         Way::Swim => &["servers", "helpers", "patience"],
@@ -78,7 +78,7 @@ fn chosen(way: Way) -> &'static [&'static str] {
     }
 }
 
-/// The picture, where things can be chosen by click, the menu of what was chosen, and how far the news is.
+/// Renders the interactive visualisation, the action menu of the selected element and the detection times.
 fn stage(shown: &MembershipVisit, menu: Html) -> Html {
     let MembershipVisit { scene, watched } = shown;
     let (playhead, system) = (&scene.playhead, &scene.systems[0]);
@@ -98,7 +98,7 @@ fn stage(shown: &MembershipVisit, menu: Html) -> Html {
     }
 }
 
-/// How long after the last crash it was suspected, declared, and known to all.
+/// Renders the times from the latest crash until it was first suspected, first declared and known to all.
 fn stages(beliefs: &Beliefs, at: Tick) -> Html {
     let last = beliefs.deaths.iter().rev().find(|death| death.at <= at);
     let after = |stage: fn(&Death) -> Option<Tick>| {
@@ -128,7 +128,7 @@ fn system(config: MembershipConfig, watched: &Watched) -> System {
     System::with(super::LAB.title, watched.experiment.clone(), MEMBERSHIP, held)
 }
 
-/// The picture of a scenario, to look at.
+/// Renders the static visualisation for a configuration.
 pub fn still(config: &MembershipConfig, room: Room) -> Html {
     let Watched { experiment, beliefs, .. } = Watched::of(config);
     let at = config.shown_at(experiment.recording.end());

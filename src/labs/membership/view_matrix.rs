@@ -1,7 +1,8 @@
-//! What each server believes of each at a moment, as a square: a row for each that believes something, a column for
-//! each that it is about. So the column of a silent server fills while the news spreads.
+//! The membership views at one instant as a matrix, with a row per observer and a column per observed node. A crashed
+//! node's column fills as the gossip spreads.
 //!
-//! A dot is alive, half a box suspected, and a whole one dead. What is wrong is red, and crossed out.
+//! A dot means alive, half a box suspected, and a full box dead. Wrong entries are red, and false positives are also
+//! crossed out.
 
 use std::fmt::Write;
 
@@ -14,21 +15,21 @@ use super::svg::Moment;
 use crate::viz::primitives::text;
 use crate::viz::strings::called;
 
-/// Room for the letters above and beside the square.
+/// Space for the node names to the left of and above the matrix.
 const LEFT: i32 = 34;
 const TOP: i32 = 50;
-/// How wide the square is, and the room for the legend below it.
+/// Width of the matrix. `LEGEND` is the height of the legend below it.
 const WIDTH: i32 = 360;
 const LEGEND: i32 = 32;
 
-/// The beliefs, a path for all of a kind.
+/// Renders the matrix, with one SVG path for each kind of entry.
 pub fn square(moment: &Moment) -> Html {
     let (n, left, top) = (moment.n, LEFT, TOP);
     let cell = (WIDTH / n as i32).min(44);
     let gap = (cell / 12).max(1);
     let side = cell - 2 * gap;
     let (mut alive, mut crosses, mut rests) = (String::new(), String::new(), String::new());
-    // What is right, and what is wrong.
+    // Paths of the correct and of the wrong entries.
     let mut marks = [String::new(), String::new()];
     for row in 0..n {
         let y = top + cell * row as i32;
@@ -75,7 +76,7 @@ pub fn square(moment: &Moment) -> Html {
     }
 }
 
-/// What the shapes mean.
+/// Renders the legend.
 fn legend(y: i32) -> Html {
     let (x, top) = (LEFT, y - 11);
     let box_at = |x: i32| format!("M{x} {top}v12h12v-12z");

@@ -1,4 +1,4 @@
-//! What the conditions of the lab's challenges mean.
+//! Challenge conditions of the multi-leader lab.
 
 use faultline_model::history::Value;
 use faultline_model::protocols::multi_leader::Conflicts;
@@ -11,7 +11,7 @@ use crate::lab_kit::sim::client_stats::Account;
 use crate::lab_kit::sim::counterexample::goal;
 use crate::lab_kit::sim::strings as labels;
 
-/// Marks one condition; none that this lab does not know.
+/// Evaluates one challenge condition. Returns `None` if its name is unknown.
 pub fn condition(name: &str, value: &str, config: &MultiConfig, run: &MultiLeaderRun) -> Option<Condition> {
     let account = &run.account;
     if name == "converged" {
@@ -31,7 +31,7 @@ pub fn condition(name: &str, value: &str, config: &MultiConfig, run: &MultiLeade
     Some(Condition { words: labels::goal(words, relation, value, &now.to_string()), is_met })
 }
 
-/// What is counted, in words, and how many there are.
+/// Returns the label and the value of the quantity that `subject` names.
 fn count(subject: &str, config: &MultiConfig, run: &MultiLeaderRun) -> Option<(&'static str, usize)> {
     let account = &run.account;
     Some(match subject {
@@ -49,7 +49,8 @@ fn count(subject: &str, config: &MultiConfig, run: &MultiLeaderRun) -> Option<(&
     })
 }
 
-/// The most values that a replica serves under one key in the end: siblings count each, merged writes are one.
+/// Returns the most values that any replica serves for one key at the end. Each sibling counts, but merged writes count
+/// as one.
 fn n_values(config: &MultiConfig, account: &Account) -> usize {
     let mut most = 0;
     for (holdings, _) in account.experiment.replicas.iter() {
@@ -66,14 +67,14 @@ fn n_values(config: &MultiConfig, account: &Account) -> usize {
     most
 }
 
-/// In whole milliseconds, rounded up.
+/// Returns the longest write latency in milliseconds, rounded up.
 fn slowest_write_ms(account: &Account) -> usize {
     let writes = account.operations().iter().filter(|operation| operation.action.is_write());
     let took = writes.filter_map(|write| Some((write.returned? - write.invoked).0.div_ceil(1_000)));
     took.max().unwrap_or_default() as usize
 }
 
-/// In how many data centres there are clients whose writes to one key were done.
+/// Returns the largest number of data centres whose clients successfully wrote the same key.
 fn n_writers(config: &MultiConfig, account: &Account) -> usize {
     let writes = || account.operations().iter().filter(|it| it.action.is_write() && it.outcome.is_done());
     let of_key = |key| {

@@ -1,4 +1,4 @@
-//! Which settings stand together: the data centres, how their leaders exchange writes, the network.
+//! Groups the multi-leader lab's settings into panels: data centres, replication and network.
 
 use yew::prelude::*;
 
@@ -10,7 +10,7 @@ use crate::ui::widgets::panel;
 
 type Leaders = Session<MultiConfig>;
 
-/// The data centres and what becomes of conflicts.
+/// Renders the main controls: the data centres and conflict resolution.
 pub fn sizes(session: &Leaders) -> Html {
     html! {
         <>
@@ -20,12 +20,12 @@ pub fn sizes(session: &Leaders) -> Html {
     }
 }
 
-/// What is written, and who sends it where.
+/// Renders the settings for the workload, followers, topology and request routing.
 pub fn more(session: &Leaders) -> Html {
     panel("more", strings::MORE, vec![fields(session, "", &["story", "followers", "topology", "ask"])])
 }
 
-/// The network and its luck.
+/// Renders the network settings and the seed.
 pub fn network(session: &Leaders) -> Html {
     panel("network", strings::NETWORK, vec![fields(session, "", &["lat", "loss", "dup", "seed"])])
 }

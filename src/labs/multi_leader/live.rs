@@ -1,6 +1,7 @@
-//! The lab's living run: Ana writes in one city, Cleo in the other a moment later, and Ben asks the two in turn.
+//! Live mode of the multi-leader lab: Ana writes in one data centre, Cleo writes in the other shortly afterwards, and
+//! Ben reads from each in turn.
 //!
-//! Numbers count the writes of both, so the higher one is the later one.
+//! Both writers draw their values from one counter, so the higher value is the later write.
 
 use std::rc::Rc;
 
@@ -21,11 +22,10 @@ use crate::lab_kit::live::{
 };
 use crate::platform::query_values::ours;
 
-/// How long a message between a person and a server takes.
+/// One-way latency between a client and a replica.
 const NEAR: Tick = Tick(5_000);
-/// How long people wait for an answer.
 const PATIENCE: Tick = Tick(24_000);
-/// The people by number: Ana, Ben and Cleo.
+/// Client ids.
 const ANA: u8 = 0;
 const BEN: u8 = 1;
 const CLEO: u8 = 2;
@@ -165,15 +165,16 @@ impl MultiConfig {
     }
 }
 
-/// Why a write is gone.
+/// Cause of a lost write.
 #[derive(Clone, Copy)]
 struct Lost {
+    /// Value of the write that won.
     by: i64,
-    /// Whether the cities could not hear each other when it was made.
+    /// Whether the data centres were partitioned when the write was made.
     was_apart: bool,
 }
 
-/// The run as its picture tells it.
+/// Builds the view model of a live run.
 fn record(trace: Trace<MultiLeader>, servers: Vec<Track<Server>>) -> Record {
     let hops = hops(&trace, |message| match message {
         Message::Update { entry, .. } => {
@@ -238,7 +239,7 @@ fn why((heard, server, lost): &(Heard, u8, Option<Lost>)) -> String {
     }
 }
 
-/// A city on each side, and Ben below, between them.
+/// Lays out one data centre on each side, with Ben below and between them.
 fn board(is_tall: bool) -> Board {
     let mut board = Board { is_tall, n_cards: 1, ..Board::default() };
     let (ana, ben, cleo) = (End::Person(ANA), End::Person(BEN), End::Person(CLEO));

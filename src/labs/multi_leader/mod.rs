@@ -1,7 +1,10 @@
-//! The multi-leader lab: a leader in each data centre, and what happens when two of them write the same thing.
+//! Multi-leader replication lab: one leader per data centre, write conflicts between them, and conflict resolution by
+//! last write wins, siblings or merging. It also covers version vectors and replication topologies.
 //!
-//! `settings` are what a link carries. `run` puts it to the model: the run itself, the same traffic under one far
-//! leader, and under the other topologies. `words` says what comes of it, `challenge` what goals ask; the rest is Yew.
+//! `settings` maps the configuration to the query string. `run` runs the scenario, and for comparison the same workload
+//! with a single remote leader and with the other topologies. `live` implements live mode, `strings` holds the UI
+//! strings and `challenge` checks goals. The rest is Yew: `view`, `controls`, and the lazy-loaded `tabs` with `panels`
+//! and `version_vectors`.
 
 mod challenge;
 mod controls;
@@ -26,7 +29,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::MULTI_LEADER;
 
-/// The lab's code.
+/// The lab's descriptor.
 pub const EXHIBIT: Exhibit = Exhibit {
     lab: LAB,
     keys: &lockable::<_, { n_lockable(MultiConfig::SETTINGS) }>(MultiConfig::SETTINGS),
@@ -47,13 +50,13 @@ pub const EXHIBIT: Exhibit = Exhibit {
 
 later! { pub static PICTURE: PictureQuery = multi_leader_picture::multi_leader_still(still); }
 
-/// The picture of a scenario, to look at.
+/// Renders the static visualisation for a query.
 fn still(shown: &PictureQuery) -> Html {
     crate::lab_kit::live::still::<MultiConfig>(shown)
         .unwrap_or_else(|| view::picture(&MultiConfig::from_query(&shown.query).0, shown.room.picture()))
 }
 
-/// What can be hidden: the parts of the page by their class, each with its heading.
+/// Sections that an embed can hide, as (CSS class, heading).
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
     ("beside", strings::SIZES),

@@ -1,4 +1,5 @@
-//! The panels beside the run: its conflicts, the price of one far leader, and the topologies.
+//! Tab contents of the multi-leader lab: write conflicts, the latency cost of a single remote leader, and replication
+//! topologies.
 
 use faultline_model::checks::Property;
 use faultline_model::protocols::multi_leader::{Conflicts, Topology};
@@ -12,7 +13,7 @@ use crate::lab_kit::sim::strings as labels;
 use crate::ui::table::{Row, head, row, table, text};
 use crate::ui::widgets::{hint, panel, paragraph};
 
-/// Which writes conflict, by which vectors, and which are lost.
+/// Renders the conflicting writes with their version vectors, and the writes that were lost.
 pub fn conflicts(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
     let account = &run.account;
     let one = |(at, conflict): (usize, &crate::lab_kit::sim::conflicts::Conflict)| {
@@ -40,7 +41,7 @@ pub fn conflicts(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
     panel("conflicts-of-leaders", strings::CONFLICTS_PANEL, parts)
 }
 
-/// What a write takes with a leader in each data centre, and with one in the first.
+/// Renders write latency with a leader in each data centre and with a single leader in the first.
 pub fn far(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
     let (near, far) = (&run.account, &run::far(config));
     let of_site = |site: u8| {
@@ -61,7 +62,7 @@ pub fn far(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
     panel("far", strings::FAR, vec![table(strings::FAR, &head(&strings::FAR_COLUMNS), rows), hint(strings::FAR_HINT)])
 }
 
-/// Who sends to whom, in small: a ring has a direction.
+/// Renders a small diagram of a topology, with arrows for the ring.
 fn sketch(topology: Topology, sites: u8) -> Html {
     let lines = match (sites, topology) {
         (2, _) => "M6 20H38",
@@ -79,7 +80,7 @@ fn sketch(topology: Topology, sites: u8) -> Html {
     }
 }
 
-/// How the same updates travel under each topology.
+/// Renders how the same updates propagate under each topology.
 pub fn topologies(config: &MultiConfig) -> Html {
     let line = |((_, topology), travel): (&(&str, Topology), &Travel)| Row {
         class: if *topology == config.topology { "own" } else { "" },

@@ -1,4 +1,5 @@
-//! The run of a configuration; beside it the same traffic under one far leader, and under the other topologies.
+//! Runs the multi-leader scenario, and for comparison the same workload with a single remote leader and with the other
+//! topologies.
 
 use std::rc::Rc;
 
@@ -20,18 +21,18 @@ use crate::lab_kit::sim::client_stats::{Account, Latencies};
 use crate::lab_kit::sim::held_at;
 use crate::lab_kit::sim::scenario::Scripted;
 
-/// What came of the scenario.
+/// Result of a multi-leader scenario.
 #[derive(Clone, PartialEq)]
 pub struct MultiLeaderRun {
     pub account: Account,
-    /// The writes, as their leaders took them.
+    /// The writes that the leaders accepted.
     pub taken: Rc<[Taken]>,
-    /// The writes that last write wins has lost.
+    /// Writes lost to last-write-wins conflict resolution.
     pub losses: Rc<[Loss]>,
     pub travel: Travel,
 }
 
-/// A write, as its leader took it.
+/// A write as accepted by its leader.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Taken {
     pub at: Tick,
@@ -39,46 +40,47 @@ pub struct Taken {
     pub version: Version,
 }
 
-/// How updates went between the data centres.
+/// Statistics on the propagation of updates between data centres.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Travel {
-    /// How many were sent, again ones too.
+    /// Number of updates sent, including retransmissions.
     pub n_sent: usize,
-    /// How many were passed on by a leader that had not taken them.
+    /// Number of updates forwarded by a leader other than their origin.
     pub n_passed_on: usize,
-    /// How many arrived before a write of another leader that they build on.
+    /// Number of updates that arrived before another leader's write on which they causally depend.
     pub n_overtook: usize,
-    /// Whether all replicas that are up serve the same in the end.
+    /// Whether all running replicas hold the same values at the end.
     pub is_converged: bool,
 }
 
-/// A write that is lost to a later stamp, with the one that was kept.
+/// A write that lost to a later timestamp, and the write that won.
 pub struct Lost<'a> {
     pub gone: &'a Taken,
     pub kept: &'a Taken,
 }
 
-/// The same requests and faults with one leader, in the first data centre.
+/// Runs the same requests and faults with a single leader in the first data centre.
 pub fn far(config: &MultiConfig) -> Account {
     Account::of(&config.one_leader(), &config.setup(), config.n_replicas(), false)
 }
 
-/// How updates travel under each of [`TOPOLOGIES`].
+/// Returns the propagation statistics for each of [`TOPOLOGIES`].
 pub fn topologies(config: &MultiConfig) -> [Travel; 3] {
     [0, 1, 2].map(|at: usize| MultiLeaderRun::of(&MultiConfig { topology: TOPOLOGIES[at].1, ..config.clone() }).travel)
 }
 
-/// How a promise can be broken under these settings. Each server has a place of its own, so none are alike.
+/// Returns the specification of a search for a counterexample to `property`. Symmetry reduction is off, because each
+/// replica has a distinct position in the topology.
 pub fn question(config: &MultiConfig, property: Property) -> Question<MultiLeader> {
     let mut config = config.clone();
-    // A run with faults goes on for longer at its end.
+    // Add a fault step, because runs with faults get a longer settling time.
     config.script.steps = vec![Step::once(Tick::ZERO, Action::Heal(None))];
     let question = Question::new(config.protocol(), config.setup(), config.n_replicas(), property);
     Question { scope: Scope { special: u32::MAX, ..question.scope }, ..question }
 }
 
 impl MultiLeaderRun {
-    /// Runs it.
+    /// Runs the scenario and checks it.
     pub fn of(config: &MultiConfig) -> MultiLeaderRun {
         let protocol = config.protocol();
         let done = run(&protocol, &config.setup());
@@ -86,36 +88,36 @@ impl MultiLeaderRun {
         let mut travel = Travel::on(&protocol, &done.trace);
         let account = Account::judged(&protocol, done, config.n_replicas(), config.conflicts == Conflicts::Merge);
         travel.is_converged = !account.experiment.breaks(Property::Converged);
-        // Where whoever knew of a dropped write has written again, nothing is missing in the end.
+        // A dropped write is not lost if a client that had seen it wrote again.
         let losses = dropped.into_iter().filter(|loss| account.is_lost(loss.lost)).collect();
         MultiLeaderRun { account, taken, losses, travel }
     }
 
-    /// The write of an operation, if a leader took it.
+    /// Returns the write of an operation, if a leader accepted it.
     pub fn taken(&self, op: OpId) -> Option<&Taken> {
         self.taken.iter().find(|taken| taken.version.op == op)
     }
 
-    /// The writes that last write wins has lost, each with the one that was kept.
+    /// Returns the writes lost to last write wins, each paired with the winning write.
     pub fn lost(&self) -> Vec<Lost<'_>> {
         let lost = |loss: &Loss| Some(Lost { gone: self.taken(loss.lost)?, kept: self.taken(loss.kept)? });
         self.losses.iter().filter_map(lost).collect()
     }
 
-    /// What each replica holds at a time, and whether it is up.
+    /// Returns each replica's stored values at time `at`, and whether it is up.
     pub fn held_at(config: &MultiConfig, at: Tick) -> Vec<(Vec<Holding>, bool)> {
         held_at(&config.protocol(), &config.setup(), at)
     }
 }
 
 impl Taken {
-    /// By how many microseconds the clock of its leader was off.
+    /// Returns the clock skew of the write's leader, in microseconds.
     pub fn skew_us(&self) -> i64 {
         self.version.stamp.clock.0 as i64 - self.at.0 as i64
     }
 }
 
-/// How long the writes of clients at a data centre took that were answered.
+/// Returns the latencies of the answered writes by clients in data centre `site`.
 pub fn writes_at(account: &Account, config: &MultiConfig, site: u8) -> Option<Latencies> {
     let is_meant =
         |operation: &&Operation| operation.action.is_write() && config.places().of_client(operation.client) == site;
@@ -123,8 +125,9 @@ pub fn writes_at(account: &Account, config: &MultiConfig, site: u8) -> Option<La
     Latencies::of(&writes)
 }
 
-/// How long a write takes that a client at a data centre asks of its own leader: with a leader there, and with one
-/// leader in the first data centre, to which it is forwarded and who answers directly. Nothing where times differ.
+/// Returns the closed-form write latency for a client in data centre `site`: with a local leader, and with a single
+/// leader in the first data centre that receives the forwarded write and answers the client directly. Returns `None`
+/// unless latency is constant.
 pub fn exact(config: &MultiConfig, site: u8) -> Option<(Tick, Tick)> {
     let is_slowed = config.script.steps.iter().any(|step| matches!(step.deed, Action::Slow(..)));
     let client = Tick(2 * config.setup().network.client_delay.0);
@@ -147,7 +150,7 @@ fn taken(trace: &Trace<MultiLeader>) -> Vec<Taken> {
 }
 
 impl Travel {
-    /// Counts the updates from leader to leader.
+    /// Counts the updates between leaders in a trace.
     fn on(protocol: &MultiLeader, trace: &Trace<MultiLeader>) -> Travel {
         let mut travel = Travel::default();
         let all = taken(trace);
@@ -179,7 +182,7 @@ impl Travel {
     }
 }
 
-/// The update in a message from leader to leader, with its ends.
+/// Returns the update that a leader-to-leader message carries, with its sender and receiver.
 fn update<'a>(
     protocol: &MultiLeader,
     trace: &'a Trace<MultiLeader>,
@@ -198,7 +201,8 @@ fn update<'a>(
     }
 }
 
-/// Whether an update is new to a leader that knows these writes, and builds on one of another leader that it does not.
+/// Returns whether an update is new to a leader that has seen `known`, and depends on another leader's write that it
+/// has not seen.
 fn overtook(entry: &Entry, known: &[Dot], all: &[Taken]) -> bool {
     let Entry { key, version } = entry;
     let is_missed = |other: &Taken| {

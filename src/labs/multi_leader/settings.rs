@@ -1,4 +1,4 @@
-//! What a run of the lab depends on, a row a setting.
+//! Settings of the multi-leader lab and their query-string encoding.
 
 use std::fmt;
 
@@ -22,15 +22,15 @@ use crate::platform::query_values::{
     Choices, millionths, n_clients, parse_count, parse_latency, parse_span, steps_pair,
 };
 
-/// The fewest data centres and the most.
+/// Minimum and maximum number of data centres.
 const SITES: (u8, u8) = (2, 3);
-/// The most followers of a leader.
+/// Maximum number of followers per leader.
 const FOLLOWERS_MAX: u8 = 2;
-/// The longest way between two data centres.
+/// Maximum one-way latency between data centres.
 const BETWEEN_MAX: Tick = Tick(200_000);
-/// The longest time from Ana's write to Cleo's in a run that goes on.
+/// Maximum delay between Ana's write and Cleo's in live mode.
 const GAP_MAX: Tick = Tick(12_000);
-/// The most writes of a leader in the vectors that are compared by hand.
+/// Maximum counter in the version vectors that the user compares.
 pub const COUNT_MAX: u8 = 5;
 
 const STORIES: Choices<Story> =
@@ -41,57 +41,56 @@ const CONFLICTS: Choices<Conflicts> =
     &[("lww", Conflicts::LastWriteWins), ("siblings", Conflicts::Siblings), ("merge", Conflicts::Merge)];
 const ASKS: Choices<Routing> = &[("home", Routing::Sticky), ("turns", Routing::Rotate)];
 
-/// A story brings its own steps.
+/// Lens for the workload. Setting it also replaces the scenario's steps.
 const STORY: Place<MultiConfig, Story> = Place { get: |of| of.story, set: |of, story| *of = of.with_story(story) };
-/// The slider has a step for each millisecond. Links may say fractions.
+/// The slider moves in whole milliseconds, but a URL may contain fractions.
 const BETWEEN: Control = Control::Slider { min: 0, max: (BETWEEN_MAX.0 / 1_000) as i32, unit: "ms" };
 
-/// What the requests are about.
+/// An example workload.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Story {
-    /// A value that is written and read.
+    /// Writes and reads of a single value.
     Register,
-    /// A shopping cart that is filled in two places.
+    /// A shopping cart that is filled in two data centres.
     Cart,
-    /// A count to which two places add.
+    /// A counter that two data centres increment.
     Likes,
-    /// A title that two people change.
+    /// A title that two clients edit.
     Text,
 }
 
-/// How many writes of each leader a version vector counts, for the comparison by hand.
+/// Per-leader counters of a version vector that the user edits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Counts(pub [u8; SITES.1 as usize]);
 
-/// The lab's configuration.
 #[derive(Debug, Clone, PartialEq)]
 pub struct MultiConfig {
     pub story: Story,
-    /// Data centres, within [`SITES`].
+    /// Number of data centres, within [`SITES`].
     pub sites: u8,
-    /// Followers in each, up to [`FOLLOWERS_MAX`].
+    /// Followers per data centre, up to [`FOLLOWERS_MAX`].
     pub followers: u8,
     pub topology: Topology,
     pub conflicts: Conflicts,
-    /// How much longer a message takes to another data centre, one way.
+    /// Additional one-way latency between data centres.
     pub between: Tick,
     pub routing: Routing,
-    /// Within a data centre, one way.
+    /// One-way latency within a data centre.
     pub latency: Latency,
-    /// In percent.
+    /// Message loss in per cent.
     pub loss: Decimal,
-    /// In percent.
+    /// Message duplication in per cent.
     pub duplication: Decimal,
-    /// In a run that goes on: from Ana's write to Cleo's.
+    /// Live mode: delay between Ana's write and Cleo's.
     pub gap: Tick,
-    /// The two vectors that are compared by hand.
+    /// The two version vectors that the user compares.
     pub compared: (Counts, Counts),
     pub script: Script,
 }
 
 impl Story {
-    /// The steps of a story unless the link says otherwise: something is there and has spread; two data centres change
-    /// it before they hear of each other; both look at once, and again later.
+    /// Returns the workload's default steps: an initial write replicates, two data centres update it concurrently, and
+    /// both read the result.
     pub fn steps(self) -> &'static str {
         match self {
             Story::Register => {
@@ -114,7 +113,7 @@ impl Story {
 }
 
 impl Counts {
-    /// The vector of the first so many leaders, each with `size` replicas in its data centre.
+    /// Returns the version vector of the first `sites` leaders, given `size` replicas per data centre.
     pub fn vector(self, sites: u8, size: u8) -> VersionVector {
         let mut vector = VersionVector::default();
         for (site, counter) in (0..sites).zip(self.0) {
@@ -145,7 +144,7 @@ impl Default for MultiConfig {
 }
 
 impl MultiConfig {
-    /// The protocol with these settings.
+    /// Returns the multi-leader protocol.
     pub fn protocol(&self) -> MultiLeader {
         MultiLeader {
             followers: self.followers,
@@ -156,23 +155,23 @@ impl MultiConfig {
         }
     }
 
-    /// The same replicas with one leader, in the first data centre. It answers as soon as it has a write itself, and
-    /// nobody takes its place: of several leaders, one.
+    /// Returns the protocol for the same replicas with a single leader in the first data centre. That leader replicates
+    /// asynchronously and has no failover.
     pub fn one_leader(&self) -> MultiLeader {
         MultiLeader { followers: self.n_replicas() - 1, retry: self.retry(), ..MultiLeader::new(1) }
     }
 
-    /// Longer than it takes to another data centre and back.
+    /// Returns the retransmission interval, which exceeds the round trip between data centres.
     fn retry(&self) -> Tick {
         Tick(50_000 + 3 * self.between.0)
     }
 
-    /// Where replicas and clients stand.
+    /// Returns the assignment of replicas and clients to data centres.
     pub fn places(&self) -> Sites {
         Sites { n: self.sites, size: 1 + self.followers, between: self.between }
     }
 
-    /// The cluster and what happens to it.
+    /// Returns the cluster and scenario.
     pub fn setup(&self) -> Setup {
         let network = NetworkSetup {
             latency: self.latency,
@@ -186,7 +185,7 @@ impl MultiConfig {
             n_replicas: self.n_replicas(),
             n_clients: n_clients(&self.script.steps, self.sites),
             network,
-            // Time enough for a leader far away.
+            // Long enough for a round trip to a remote leader.
             patience: Tick(50_000 + 3 * self.between.0),
             routing: self.routing,
             settle: self.settle(),
@@ -195,8 +194,8 @@ impl MultiConfig {
         }
     }
 
-    /// How long a run goes on at the end. What was lost is sent again, at most twice the period later, and is then
-    /// passed on; where nothing can be lost there is nothing to wait for.
+    /// Returns the settling time at the end of a run. A lost update is retransmitted within two retry intervals and
+    /// must then be forwarded. If nothing can be lost, there is no need to wait for that.
     fn settle(&self) -> Tick {
         let is_sound = |deed: &Action| matches!(deed, Action::Ask(_) | Action::Skew(..) | Action::Slow(..));
         match millionths(self.loss) == 0 && self.script.steps.iter().all(|step| is_sound(&step.deed)) {
@@ -205,12 +204,13 @@ impl MultiConfig {
         }
     }
 
-    /// What the runs depend on: not the vectors beside them, nor where the playhead stands.
+    /// Returns the configuration without the settings that do not affect the runs: the compared vectors and the
+    /// playhead position.
     pub fn scenario(&self) -> Self {
         MultiConfig { compared: COMPARED, story: Story::Register, ..self.timeless() }
     }
 
-    /// With another story; it brings its own steps.
+    /// Returns the configuration with another workload and that workload's steps.
     pub fn with_story(&self, story: Story) -> Self {
         let mut config = MultiConfig { story, ..self.timeless() };
         config.script.steps = parse_steps(story.steps()).0;
@@ -233,14 +233,15 @@ impl Scripted for MultiConfig {
         self.sites * (1 + self.followers)
     }
 
-    /// A run of one's own is met at its end, a story where both writes are on their way.
+    /// Starts the playhead at the end of a custom scenario. In a built-in workload, starts it while both updates are in
+    /// flight.
     fn opening(&self, end: Tick) -> Tick {
         let is_story = steps_pair(&self.script.steps, self.story.steps()).is_none();
         if is_story { Tick(226_000) } else { end }
     }
 }
 
-/// Neither has what the other has: concurrent.
+/// The default vectors to compare, which are concurrent.
 const COMPARED: (Counts, Counts) = (Counts([2, 1, 0]), Counts([1, 2, 0]));
 
 impl Config for MultiConfig {
@@ -317,7 +318,7 @@ fn parse_between(text: &str) -> Result<Tick, String> {
     parse_span(text, Tick::ZERO, BETWEEN_MAX)
 }
 
-/// Reads counts such as `2.1`; leaders that are left out have none.
+/// Parses counters such as `2.1`. Omitted counters are zero.
 fn parse_counts(text: &str) -> Result<Counts, String> {
     let mut counts = [0; SITES.1 as usize];
     let mut parts = text.split('.');
@@ -332,7 +333,7 @@ fn parse_counts(text: &str) -> Result<Counts, String> {
     }
 }
 
-/// `2.1.0`.
+/// Formats as `2.1.0`.
 impl fmt::Display for Counts {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let [first, second, third] = self.0;

@@ -1,4 +1,4 @@
-//! The lab's labels and sentences.
+//! UI strings and text report of the multi-leader lab.
 
 use faultline_model::history::Operation;
 use faultline_model::ids::OpId;
@@ -78,7 +78,7 @@ pub const GOAL_WRITE_MS: &str = "Slowest write, in milliseconds";
 pub const GOAL_WRITES: &str = "Writes";
 pub const GOAL_WRITERS: &str = "Data centres whose clients write the same key";
 
-/// A story, for the list.
+/// Returns the label of a workload.
 pub fn story(story: Story) -> &'static str {
     match story {
         Story::Register => "a value",
@@ -88,7 +88,7 @@ pub fn story(story: Story) -> &'static str {
     }
 }
 
-/// How a story's key is read: the button's text, and the key.
+/// Returns the label of a workload's read button, and the key that it reads.
 pub fn read(story: Story) -> (&'static str, &'static str) {
     match story {
         Story::Register => ("Read x", "x"),
@@ -98,7 +98,7 @@ pub fn read(story: Story) -> (&'static str, &'static str) {
     }
 }
 
-/// What becomes of conflicting writes, for the list.
+/// Returns the label of a conflict-resolution strategy.
 pub fn conflicts(conflicts: Conflicts) -> &'static str {
     match conflicts {
         Conflicts::LastWriteWins => "last write wins",
@@ -107,7 +107,7 @@ pub fn conflicts(conflicts: Conflicts) -> &'static str {
     }
 }
 
-/// Which leaders send to which, for the list.
+/// Returns the label of a replication topology.
 pub fn topology(topology: Topology) -> &'static str {
     match topology {
         Topology::AllToAll => "all to all",
@@ -116,7 +116,7 @@ pub fn topology(topology: Topology) -> &'static str {
     }
 }
 
-/// Whom clients ask, for the list.
+/// Returns the label of a request-routing policy.
 pub fn ask(routing: Routing) -> &'static str {
     match routing {
         Routing::Rotate => "one leader after the other",
@@ -124,12 +124,12 @@ pub fn ask(routing: Routing) -> &'static str {
     }
 }
 
-/// A data centre, counted from 1.
+/// Names a data centre, numbering from 1.
 pub fn site(site: u8) -> String {
     format!("Data centre {}", site + 1)
 }
 
-/// The median and the slowest.
+/// Formats the median latency, and the maximum if it differs.
 pub fn times(latencies: Option<Latencies>) -> String {
     match latencies {
         None => "none".to_owned(),
@@ -138,7 +138,7 @@ pub fn times(latencies: Option<Latencies>) -> String {
     }
 }
 
-/// The vectors of two writes, and the answer of comparing them.
+/// Formats the version vectors of two conflicting writes and their order.
 pub fn vectors(conflict: &Conflict, run: &MultiLeaderRun) -> Option<String> {
     let vector = |op: OpId| run.taken(op).map(|taken| taken.version.vector());
     Some(compared(&vector(conflict.first)?, &vector(conflict.second)?))
@@ -148,7 +148,7 @@ fn compared(a: &VersionVector, b: &VersionVector) -> String {
     format!("{a} and {b}: {}", a.compare(b))
 }
 
-/// Why an acknowledged write is gone.
+/// Explains why an acknowledged write was lost.
 pub fn lost(lost: &Lost, operations: &[Operation]) -> String {
     let name = |taken: &Taken| {
         let operation = operations.get(taken.version.op.0 as usize);
@@ -163,7 +163,7 @@ pub fn lost(lost: &Lost, operations: &[Operation]) -> String {
     sentence
 }
 
-/// Which clocks were off.
+/// Describes the clock skew of the leaders that accepted the writes.
 fn clocks(taken: &[&Taken]) -> String {
     let mut sentence = String::new();
     for taken in taken.iter().filter(|taken| taken.skew_us() != 0) {
@@ -175,7 +175,7 @@ fn clocks(taken: &[&Taken]) -> String {
     sentence + "."
 }
 
-/// What the answer of comparing A with B means.
+/// Explains the causal order of versions A and B.
 pub fn order(order: Order) -> &'static str {
     match order {
         Order::Before => "A is before B: B has all that A has, and more. B replaces A.",
@@ -185,34 +185,34 @@ pub fn order(order: Order) -> &'static str {
     }
 }
 
-/// Whose writes a row counts.
+/// Labels a leader's row in the vector table.
 pub fn of(leader: &str) -> String {
     format!("of {leader}")
 }
 
-/// What a vector's number counts.
+/// Labels a leader's axis in the vector plot.
 pub fn writes_of(leader: &str) -> String {
     format!("writes of {leader}")
 }
 
-/// The name of a button that takes one away.
+/// Returns the accessible name of a decrement button.
 pub fn fewer(name: &str, leader: &str) -> String {
     format!("{name}: one fewer write of {leader}")
 }
 
-/// The name of a button that adds one.
+/// Returns the accessible name of an increment button.
 pub fn more(name: &str, leader: &str) -> String {
     format!("{name}: one more write of {leader}")
 }
 
-/// What the plane of two leaders shows.
+/// Describes the vector plot for screen readers.
 pub fn plane(config: &MultiConfig, order: Order) -> String {
     let (a, b) = config.compared;
     let vector = |counts: Counts| counts.vector(config.sites, 1 + config.followers);
     format!("A is {}, B is {}. {}", vector(a), vector(b), self::order(order))
 }
 
-/// A vector's number for a leader beside the other's: the sign between them.
+/// Returns the comparison operator that holds between two counters.
 pub fn sign(a: u8, b: u8) -> &'static str {
     match a.cmp(&b) {
         std::cmp::Ordering::Less => "<",
@@ -221,14 +221,14 @@ pub fn sign(a: u8, b: u8) -> &'static str {
     }
 }
 
-/// How updates went under a topology, as cells.
+/// Formats propagation statistics as table cells.
 pub fn travel(travel: &Travel) -> Vec<String> {
     let Travel { n_sent, n_passed_on, n_overtook, is_converged } = travel;
     let converged = if *is_converged { "yes" } else { "no" };
     vec![n_sent.to_string(), n_passed_on.to_string(), n_overtook.to_string(), converged.to_owned()]
 }
 
-/// The outcome as lines of text; what evidence is held against.
+/// Formats the outcome as plain text. Evidence in the content files is checked against this report.
 pub fn report(config: &MultiConfig, run: &MultiLeaderRun) -> String {
     let (account, far) = (&run.account, &far(config));
     let mut lines = vec![
@@ -260,7 +260,7 @@ pub fn report(config: &MultiConfig, run: &MultiLeaderRun) -> String {
     lines.join("\n")
 }
 
-/// The time of a closed form.
+/// Formats a closed-form latency.
 pub fn exact(time: Tick) -> String {
     format!("formula: {} ms", ms(time))
 }

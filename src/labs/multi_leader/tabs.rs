@@ -1,4 +1,4 @@
-//! What is fetched once the picture stands: what can be done to a server, and all that the lab offers below.
+//! Lazy-loaded chunk of the multi-leader lab: the verdicts, the action menu and the tabs below the visualisation.
 
 use std::rc::Rc;
 
@@ -29,19 +29,19 @@ thread_local! {
     static RUN: Newest<MultiConfig, MultiLeaderRun> = const { Newest::none() };
 }
 
-/// The run with all that is said of it.
+/// Returns the fully analysed run, cached by scenario.
 fn whole(scene: &Scene<MultiConfig>) -> Rc<MultiLeaderRun> {
     RUN.with(|newest| newest.of(&scene.config().scenario(), MultiLeaderRun::of))
 }
 
 later! { static SEARCH: Quest<MultiConfig> = multi_leader_search::multi_leader_search(look); }
 
-/// The promises in a line, each with a way to see it broken.
+/// Renders the verdict summary, with a counterexample search for each guarantee.
 pub fn promises(scene: &Scene<MultiConfig>) -> Html {
     breakable_promises(scene, &SEARCH)
 }
 
-/// Looks for a run that breaks a promise.
+/// Searches for a counterexample to a guarantee.
 fn look(quest: &Quest<MultiConfig>) -> Html {
     search(quest, question(quest.scene.config(), quest.property))
 }
@@ -60,7 +60,6 @@ static PANELS: Panels<Scene<MultiConfig>> = Panels {
     report: |scene| strings::report(scene.config(), &whole(scene)),
 };
 
-/// All that the lab offers.
 pub fn drawers(scene: &Scene<MultiConfig>) -> Html {
     scene.drawers(scene.clone(), &PANELS)
 }
@@ -78,7 +77,7 @@ fn marked(scene: &Scene<MultiConfig>) -> Html {
     challenges(scene, &SEARCH, |scene, name, value| condition(name, value, scene.config(), &whole(scene)))
 }
 
-/// What can be done at the playhead.
+/// Renders the menu of actions at the playhead.
 pub fn deeds(scene: &Scene<MultiConfig>) -> Html {
     let asks = asks(scene.config().story);
     scene.deeds(
@@ -88,7 +87,7 @@ pub fn deeds(scene: &Scene<MultiConfig>) -> Html {
     )
 }
 
-/// What clients can be told to ask, by the story.
+/// Returns the client operations that the user can trigger for a workload.
 fn asks(story: Story) -> Vec<Offer> {
     let offer = |label, key, action| Offer { label, key: ours(key), action };
     let (label, key) = strings::read(story);

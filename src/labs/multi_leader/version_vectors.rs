@@ -1,8 +1,7 @@
-//! Two version vectors that are set by hand, and which of the four answers comparing them gives.
+//! Interactive comparison of two version vectors: before, after, equal or concurrent.
 //!
-//! With two leaders a version is a point: to the right the writes of the one that it has, upwards those of the other.
-//! What is before it lies to the left and below, what is after it to the right and above, and everything else is
-//! concurrent.
+//! With two leaders, a version is a point in a plane with one axis per leader. Earlier versions lie to its lower left,
+//! later ones to its upper right, and all others are concurrent.
 
 use faultline_model::version::Order;
 use yew::prelude::*;
@@ -15,19 +14,19 @@ use crate::ui::widgets::{hint, nothing, panel, status};
 
 type Leaders = Session<MultiConfig>;
 
-/// The distance of two counts, and where 0 stands, from the left and from the top.
+/// Distance between grid points. `ORIGIN` is the position of the zero vector.
 const STEP: i32 = 34;
 const ORIGIN: (i32, i32) = (40, 208);
-/// The edge of the picture.
+/// Margin around the grid.
 const EDGE: i32 = 18;
 
-/// The panel.
+/// Renders the comparison panel.
 pub fn comparing(session: &Leaders) -> Html {
     let config = &session.config;
     let (a, b) = config.compared;
     let size = 1 + config.followers;
     let order = a.vector(config.sites, size).compare(&b.vector(config.sites, size));
-    // Three leaders would need a room; the table tells them.
+    // Three leaders would need three dimensions, so they only get the table.
     let picture = if config.sites == 2 { plane(config, order) } else { nothing() };
     panel(
         "comparing",
@@ -40,7 +39,7 @@ pub fn comparing(session: &Leaders) -> Html {
     )
 }
 
-/// A row a leader: A's number, how it compares, B's number.
+/// Renders a row per leader: A's counter, the comparison operator and B's counter.
 fn vectors(session: &Leaders) -> Html {
     let (a, b) = session.config.compared;
     let row = |site: u8| {
@@ -53,7 +52,7 @@ fn vectors(session: &Leaders) -> Html {
     table(strings::COMPARING, &head(&strings::COMPARED), (0..session.config.sites).map(row).collect())
 }
 
-/// A number with a button on either side.
+/// Renders a counter with decrement and increment buttons.
 fn stepper(session: &Leaders, name: &'static str, site: u8, leader: &str) -> Html {
     let (a, b) = session.config.compared;
     let Counts(counts) = if name == "A" { a } else { b };
@@ -80,12 +79,12 @@ fn stepper(session: &Leaders, name: &'static str, site: u8, leader: &str) -> Htm
     }
 }
 
-/// Where a version with these counts stands.
+/// Returns the position of a version in the plot.
 fn place(Counts([right, up, _]): Counts) -> (i32, i32) {
     (ORIGIN.0 + STEP * i32::from(right), ORIGIN.1 - STEP * i32::from(up))
 }
 
-/// The plane of two leaders, with what is before, after and concurrent to B, and A in it.
+/// Plots A and B for two leaders, shading the regions before, after and concurrent with B.
 fn plane(config: &MultiConfig, order: Order) -> Html {
     let (a, b) = config.compared;
     let ((ax, ay), (bx, by)) = (place(a), place(b));
@@ -94,7 +93,7 @@ fn plane(config: &MultiConfig, order: Order) -> Html {
     let area = |class: &'static str, (x0, y0): (i32, i32), (x1, y1): (i32, i32), name: &'static str| {
         let (width, height) = (x1 - x0, y1 - y0);
         let has_room = width > 70 && height > 20;
-        // In the corner that is farthest from B.
+        // Put the label in the corner farthest from B.
         let (is_right, is_low) = (x1 == right, y1 == bottom);
         let (x, end) = if is_right { (x1 - 6, "end") } else { (x0 + 6, "start") };
         let y = if is_low { y1 - 7 } else { y0 + 15 };

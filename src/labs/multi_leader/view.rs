@@ -1,4 +1,4 @@
-//! The lab's page: the data centres first, what can be chosen beside them, everything else below.
+//! Page component of the multi-leader lab: the data centres, with the main controls beside them and the tabs below.
 
 use std::rc::Rc;
 
@@ -31,7 +31,7 @@ later! { static DRAWERS: MultiScene = multi_leader_below::multi_leader_drawers(t
 
 later! { static LIVING: Session<MultiConfig> = multi_leader_living::multi_leader_living(live::page); }
 
-/// The lab: a run that ends, or one in which people go on and on.
+/// The lab's root component. Chooses between replay mode and live mode.
 #[component]
 pub fn MultiLeaderLab() -> Html {
     use_run(&LIVING, |session| html! { <Staged {session} /> })
@@ -43,7 +43,7 @@ fn Staged(Visit { session }: &Visit<MultiConfig>) -> Html {
     let scene = use_scene(session, systems);
     let (deeds, promises, drawers) = (use_later(&DEEDS), use_later(&PROMISES), use_later(&DRAWERS));
     let held = cards(scene.config(), scene.playhead.at);
-    // First: the picture marks what they find.
+    // Run the checks first, because the visualisation marks the violations they find.
     let promises = promises.of(&scene);
     let picture = scene.picture(&scene.systems[0], &held, scene.frame.room.picture(), deeds.of(&scene));
     let chosen = scene.still("beside", |scene| sizes(&scene.session));
@@ -57,7 +57,7 @@ fn Staged(Visit { session }: &Visit<MultiConfig>) -> Html {
     })
 }
 
-/// What stands on the stage.
+/// Runs the scenario and returns the system to visualise.
 fn system(config: &MultiConfig) -> System {
     let experiment = Experiment::of(&config.protocol(), &config.setup(), config.n_replicas());
     let experiment = experiment.united(config.conflicts == Conflicts::Merge);
@@ -66,9 +66,9 @@ fn system(config: &MultiConfig) -> System {
     System::with(super::LAB.title, experiment, MULTI_LEADER, held_at).at_sites(sites)
 }
 
-/// What stands on each replica's card: a line a key, with all values.
+/// Returns the lines on each replica's card: one per key, listing all its values.
 fn cards(config: &MultiConfig, at: Tick) -> Vec<Vec<String>> {
-    // Merged writes have one value, siblings one each, though they may be equal.
+    // Merged writes show one value. Siblings show one each, even if they are equal.
     let is_merged = config.conflicts == Conflicts::Merge;
     let card = |(holdings, _): (Vec<Holding>, bool)| {
         let mut lines: Vec<String> = Vec::new();
@@ -90,7 +90,7 @@ fn cards(config: &MultiConfig, at: Tick) -> Vec<Vec<String>> {
     MultiLeaderRun::held_at(config, at).into_iter().map(card).collect()
 }
 
-/// The picture of a scenario, to look at.
+/// Renders the static visualisation for a configuration.
 pub fn picture(config: &MultiConfig, size: Size) -> Html {
     let system = system(config);
     system.experiment.verdicts();

@@ -1,4 +1,4 @@
-//! Goals that the page marks: how often Ana pays, and with what.
+//! Challenge conditions of the delivery semantics lab: how often the customer is charged, and under which settings.
 
 use faultline_model::delivery_semantics::DeliveryRun;
 
@@ -6,7 +6,7 @@ use super::settings::OnceConfig;
 use super::strings;
 use crate::lab_kit::challenges::Condition;
 
-/// Marks one condition; none that this lab does not know.
+/// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, config: &OnceConfig, runs: &[DeliveryRun]) -> Option<Condition> {
     let plan = &config.plan;
     let n = value.parse::<u8>();

@@ -1,4 +1,4 @@
-//! What stands beside the picture: the steps, which change places by the buttons between them, and the promises.
+//! Controls beside the visualisation: the reorderable processing steps and the verdict summary.
 
 use faultline_model::delivery_semantics::{DeliveryRun, Plan, Step};
 use yew::prelude::*;
@@ -15,7 +15,7 @@ use crate::viz::primitives::promises;
 
 type Once = Session<OnceConfig>;
 
-/// The order of the steps, and what is one transaction.
+/// Renders the controls for the order of the steps and for which of them form a transaction.
 pub fn steps(session: &Once) -> Html {
     let units = session.config.plan.units();
     let unit = |(at, steps): (usize, &Vec<Step>)| {
@@ -38,7 +38,7 @@ pub fn steps(session: &Once) -> Html {
     }
 }
 
-/// Steps that happen together, on one card.
+/// Renders a group of steps that run atomically as one card.
 fn card(steps: &[Step]) -> Html {
     let width = 36 * steps.len() as i32;
     let place = |(at, step): (usize, &Step)| icon(*step, [18 + 36 * at as i32, 18], 30, Fate::Done);
@@ -53,7 +53,7 @@ fn card(steps: &[Step]) -> Html {
     }
 }
 
-/// The button between two cards. It keeps its place, and so the focus.
+/// Renders the button that swaps two cards. It stays in position, so it keeps the focus.
 fn swap(session: &Once, at: usize, [left, right]: [&Vec<Step>; 2]) -> Html {
     let label = format!("Swap {} and {}", strings::unit(left), strings::unit(right));
     let onclick = {
@@ -70,7 +70,7 @@ fn swap(session: &Once, at: usize, [left, right]: [&Vec<Step>; 2]) -> Html {
     }
 }
 
-/// The order once two neighbouring cards have changed places. A step that stands on no card comes last.
+/// Returns the step order after swapping the cards `at` and `at + 1`. A step that is on no card goes last.
 fn swapped(plan: &Plan, at: usize) -> [Step; 3] {
     let mut units = plan.units();
     if at + 1 < units.len() {
@@ -81,7 +81,7 @@ fn swapped(plan: &Plan, at: usize) -> [Step; 3] {
     steps.try_into().unwrap_or(plan.order)
 }
 
-/// Both promises in a line that unfolds.
+/// Renders the collapsible summary of both guarantees.
 pub fn kept(plan: &Plan, runs: &[DeliveryRun]) -> Html {
     promises(strings::promises(runs).map(|(name, broken)| (name, broken.first().map(|run| strings::line(plan, run)))))
 }

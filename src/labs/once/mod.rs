@@ -1,8 +1,10 @@
-//! The lab `once`: a payment, and a server that crashes between any two steps. How often does the customer pay?
+//! Delivery semantics lab: at-most-once, at-least-once and exactly-once processing. A consumer takes a payment from a
+//! message queue and may crash between any two steps. The lab shows how idempotency keys, deduplication and atomic
+//! transactions decide how often the customer is charged.
 //!
-//! No luck is involved: the lab tries a crash at every place and shows a row for each. `settings` are what a link
-//! carries, and the model's table is the run. `picture` says what is seen of each row, `words` what it comes to, and
-//! `challenge` marks goals: all pure. `drawing`, `controls`, `view` and `below` are Yew.
+//! The runs use no randomness: the lab tries every crash point and shows one row for each. `settings` maps the
+//! configuration to the query string, `view_model` computes each row, `strings` holds the UI strings and `challenge`
+//! checks goals. These modules are pure. `svg`, `controls`, `view` and the lazy-loaded `tabs` are Yew.
 
 mod challenge;
 mod controls;
@@ -26,7 +28,7 @@ use settings::OnceConfig;
 
 const LAB: Lab = content::rows::ONCE;
 
-/// The lab's code.
+/// The lab's descriptor.
 pub const EXHIBIT: Exhibit = Exhibit {
     lab: LAB,
     keys: &lockable::<_, { n_lockable(OnceConfig::SETTINGS) }>(OnceConfig::SETTINGS),
@@ -47,13 +49,13 @@ pub const EXHIBIT: Exhibit = Exhibit {
 
 later! { pub static PICTURE: PictureQuery = once_picture::once_still(still); }
 
-/// The picture of a scenario, to look at.
+/// Renders the static visualisation for a query.
 fn still(shown: &PictureQuery) -> Html {
     let config = OnceConfig::from_query(&shown.query).0;
     svg::drawing(&config.plan, &table(&config.plan), shown.room.is_narrow, None)
 }
 
-/// What can be hidden: the parts of the page by their class, each with its heading.
+/// Sections that an embed can hide, as (CSS class, heading).
 const PARTS: &[Knob] = &[
     ("beside", strings::CONTROLS),
     ("happened", strings::HAPPENED),
@@ -70,7 +72,7 @@ fn report(query: &str) -> Report {
     Report { text: strings::report(&config, &runs), fingerprint: fingerprint(&runs), notes }
 }
 
-/// A short name of all that happened in all rows.
+/// Returns a short hash of the events in all runs.
 fn fingerprint(runs: &[DeliveryRun]) -> String {
     let mut hash = Fnv1a::default();
     for run in runs {

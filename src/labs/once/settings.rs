@@ -1,4 +1,4 @@
-//! What a run of the lab depends on, a row a setting.
+//! Settings of the delivery semantics lab and their query-string encoding.
 
 use faultline_model::delivery_semantics::{DeliveryRun, FirstTry, Numbered, Plan, Step};
 use faultline_model::tick::Tick;
@@ -8,9 +8,9 @@ use crate::lab_kit::setting::{Choice, Config, Control, Count, FIELD, Setting, Sp
 use crate::platform::query::shortened;
 use crate::platform::query_values::{Choices, choice_word, parse_choice, parse_span};
 
-/// The steps, as links say them.
+/// Processing steps with their names in the query string.
 pub const STEPS: Choices<Step> = &[("pay", Step::Pay), ("note", Step::Note), ("done", Step::Confirm)];
-/// What can be one transaction, as links say it.
+/// Pairs of steps that can form a transaction, with their names in the query string.
 pub const TIES: Choices<Option<[Step; 2]>> = &[
     ("off", None),
     ("pay-note", Some([Step::Pay, Step::Note])),
@@ -22,19 +22,18 @@ const NUMBERED: Choices<Numbered> =
 const FIRST_TRIES: Choices<FirstTry> =
     &[("works", FirstTry::Works), ("kept", FirstTry::FailsAndIsNoted), ("forgotten", FirstTry::Fails)];
 
-/// The longest that a queue waits: longer than any queue does, so that a job of the next day can be the next try.
+/// Maximum visibility timeout. It exceeds that of real queues, so that the retry can be the next day's job.
 const HIDDEN_MAX: Tick = Tick(7 * Tick::DAY.0);
 const FOREVER: &str = "forever";
 
-/// The lab's configuration.
 #[derive(Debug, Clone, PartialEq)]
 pub struct OnceConfig {
     pub plan: Plan,
-    /// Of a hundred messages or confirmations, so many are lost; for the panel on chances alone.
+    /// Percentage of messages and acknowledgements that are lost. Used only by the probabilities tab.
     pub loss: u8,
-    /// The row whose run is told.
+    /// Index of the row whose event log is shown.
     pub row: u8,
-    /// The fingerprint of what whoever shared the link saw.
+    /// Fingerprint of the run at the time its URL was shared.
     pub trace: Option<String>,
 }
 
@@ -56,7 +55,7 @@ impl Default for OnceConfig {
 }
 
 impl OnceConfig {
-    /// The run that is told. Another order may have fewer rows than the one in which it was chosen.
+    /// Returns the selected run, or the last one if a change of settings has left fewer rows.
     pub fn chosen_run<'a>(&self, runs: &'a [DeliveryRun]) -> Option<&'a DeliveryRun> {
         runs.get(usize::from(self.row)).or(runs.last())
     }

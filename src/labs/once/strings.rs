@@ -1,4 +1,4 @@
-//! The lab's labels, and its outcome in sentences.
+//! UI strings and text report of the delivery semantics lab.
 
 use faultline_model::delivery_semantics::{self, DeliveryRun, Event, FirstTry, Numbered, Plan, Step, What, table};
 use faultline_model::tick::Tick;
@@ -36,7 +36,7 @@ pub const LOSS_LABEL: &str = "Lost messages, in percent";
 pub const NO_DOUBLE: &str = "Nobody pays twice";
 pub const NO_LOSS: &str = "No payment is lost";
 
-/// What is one transaction.
+/// Names the steps that form a transaction.
 pub fn tie(tied: Option<[Step; 2]>) -> &'static str {
     match tied {
         None => "nothing",
@@ -46,7 +46,7 @@ pub fn tie(tied: Option<[Step; 2]>) -> &'static str {
     }
 }
 
-/// What has a number of its own.
+/// Names the scope of an idempotency key.
 pub fn numbered(numbered: Numbered) -> &'static str {
     match numbered {
         Numbered::Payment => "each payment",
@@ -55,7 +55,7 @@ pub fn numbered(numbered: Numbered) -> &'static str {
     }
 }
 
-/// How the first attempt ends.
+/// Describes the outcome of the first payment attempt.
 pub fn first_try(first: FirstTry) -> &'static str {
     match first {
         FirstTry::Works => "works",
@@ -64,12 +64,12 @@ pub fn first_try(first: FirstTry) -> &'static str {
     }
 }
 
-/// A step on its card.
+/// Returns a step's short name, as shown on its card.
 pub fn short(step: Step) -> &'static str {
     choice_word(step, STEPS)
 }
 
-/// What a server is told to do.
+/// Returns a step's description.
 pub fn long(step: Step) -> &'static str {
     match step {
         Step::Pay => "Take the money",
@@ -78,17 +78,17 @@ pub fn long(step: Step) -> &'static str {
     }
 }
 
-/// Some steps on one card.
+/// Names a group of steps that run atomically.
 pub fn unit(steps: &[Step]) -> String {
     steps.iter().map(|step| short(*step)).collect::<Vec<_>>().join(" and ")
 }
 
-/// Servers are called by letters.
+/// Returns the letter that names a server.
 pub fn server(server: u8) -> char {
     char::from(b'A' + server)
 }
 
-/// How often somebody has paid.
+/// Formats how many times the customer was charged.
 pub fn paid(n: u8) -> String {
     match n {
         0 => "never".to_owned(),
@@ -98,23 +98,23 @@ pub fn paid(n: u8) -> String {
     }
 }
 
-/// Where the servers of a row crash.
+/// Names a run's crash point.
 pub fn place(plan: &Plan, run: &DeliveryRun) -> String {
     run.crash.map_or_else(|| "No crash".to_owned(), |at| format!("Crash before {}", unit(&plan.units()[at])))
 }
 
-/// A row in a line: `Crash before note: twice`.
+/// Formats one run: `Crash before note: twice`.
 pub fn line(plan: &Plan, run: &DeliveryRun) -> String {
     format!("{}: {}", place(plan, run), paid(run.n_paid))
 }
 
-/// The picture for those who do not see it.
+/// Describes the visualisation for screen readers.
 pub fn picture(plan: &Plan, runs: &[DeliveryRun]) -> String {
     let lines: Vec<String> = runs.iter().map(|run| line(plan, run)).collect();
     format!("How often Ana pays. {}.", lines.join(". "))
 }
 
-/// What stands below the last server of a row, whose number is `last`.
+/// Returns the note below a row's last server, whose index is `last`.
 pub fn below_last(run: &DeliveryRun, last: u8) -> String {
     let end_of_first = run.events.iter().rev().find(|event| event.server == 0).map(|event| event.at);
     let is_early = run.events.iter().any(|event| event.server == 1 && Some(event.at) < end_of_first);
@@ -132,18 +132,18 @@ pub fn below_last(run: &DeliveryRun, last: u8) -> String {
     }
 }
 
-/// Both promises, each with the runs that break it.
+/// Returns the two guarantees, at-most-once and at-least-once, each with the runs that violate it.
 pub fn promises(runs: &[DeliveryRun]) -> [(&'static str, Vec<&DeliveryRun>); 2] {
     let broken = |is_broken: fn(u8) -> bool| runs.iter().filter(|run| is_broken(run.n_paid)).collect();
     [(NO_DOUBLE, broken(|n| n > 1)), (NO_LOSS, broken(|n| n == 0))]
 }
 
-/// What is counted where the work takes a random time with this mean.
+/// Labels the probability of redelivery when the processing time is random with mean `work`.
 pub fn two_at_once(work: Tick) -> String {
     format!("A second server gets it, if the work takes {work} on average")
 }
 
-/// The worst that can happen: `once`, `twice`, `never or twice`.
+/// Formats the worst outcomes among the runs: `once`, `twice`, `never or twice`.
 fn worst(runs: &[DeliveryRun]) -> String {
     let mut wrong: Vec<u8> = runs.iter().map(|run| run.n_paid).filter(|n| *n != 1).collect();
     wrong.sort_unstable();
@@ -154,7 +154,7 @@ fn worst(runs: &[DeliveryRun]) -> String {
     }
 }
 
-/// What happened, in a sentence.
+/// Describes an event in one sentence.
 pub fn event(plan: &Plan, Event { server: nth, what, .. }: &Event) -> String {
     let name = server(*nth);
     match what {
@@ -175,7 +175,7 @@ pub fn event(plan: &Plan, Event { server: nth, what, .. }: &Event) -> String {
     }
 }
 
-/// Something that happened as a number, for fingerprints. The numbers never change.
+/// Encodes an event for fingerprints. These codes must never change.
 pub fn code(kind: What) -> u64 {
     match kind {
         What::Taken => 0,
@@ -188,7 +188,7 @@ pub fn code(kind: What) -> u64 {
     }
 }
 
-/// When something happened, and what: the lines of a run.
+/// Returns a run's event log as (time, sentence).
 pub fn run_lines(plan: &Plan, run: &DeliveryRun) -> Vec<(String, String)> {
     run.events.iter().map(|it| (when(it.at), event(plan, it))).collect()
 }
@@ -197,12 +197,12 @@ fn when(at: Tick) -> String {
     if at == Tick::ZERO { "0 s".to_owned() } else { at.to_string() }
 }
 
-/// The worst that a crash can do with another order and another transaction.
+/// Formats the worst outcome of a crash under the given step order and transaction.
 pub fn worst_of(plan: &Plan, order: [Step; 3], tied: Option<[Step; 2]>) -> String {
     worst(&table(&Plan { order, tied, crashes: plan.crashes.max(1), ..*plan }))
 }
 
-/// How many orders of separate steps never charge anybody twice and never forget a payment.
+/// Says how many orders of non-transactional steps always charge exactly once.
 pub fn safe_orders(plan: &Plan) -> String {
     let is_safe = |order| worst_of(plan, order, None) == paid(1);
     match delivery_semantics::ORDERS.into_iter().filter(|order| is_safe(*order)).count() {
@@ -211,7 +211,7 @@ pub fn safe_orders(plan: &Plan) -> String {
     }
 }
 
-/// The outcome as lines of text, fit for a document; also what evidence is held against.
+/// Formats the outcome as plain text for export. Evidence in the content files is checked against this report.
 pub fn report(config: &OnceConfig, runs: &[DeliveryRun]) -> String {
     let plan = &config.plan;
     let units: Vec<String> = plan.units().iter().map(|steps| unit(steps)).collect();
@@ -229,7 +229,7 @@ pub fn report(config: &OnceConfig, runs: &[DeliveryRun]) -> String {
     lines.join("\n").replace('\u{a0}', " ")
 }
 
-/// Goals of challenges.
+/// Describes the challenge condition that every run charges `n` times.
 pub fn goal_always(n: u8) -> String {
     format!("Ana pays {} in every row", paid(n))
 }

@@ -1,6 +1,7 @@
-//! The picture as SVG: a row for each place where a server can crash, read from left to right.
+//! SVG table of delivery runs, with one row per crash point, read from left to right.
 //!
-//! Solid cards are steps that were done, empty ones were not. A jagged line is a crash, and what it cut off is hatched.
+//! Solid cards are completed steps and empty ones are not. A jagged line marks a crash, and the steps it prevented are
+//! hatched.
 
 use faultline_model::delivery_semantics::{DeliveryRun, Plan, Step};
 use yew::prelude::*;
@@ -10,28 +11,28 @@ use super::view_model::{Fate, RowVm, ServerVm, row, tied_from};
 use crate::viz::avatar::{Mood, face};
 use crate::viz::primitives::{Rows, machine, pressable, tear, text};
 
-/// The sizes of an arrangement, in the picture's own units.
+/// Dimensions of one layout, in SVG units.
 struct Frame {
     width: i32,
     height: i32,
-    /// Above the first row, and from one row to the next.
+    /// Height of the header. `pitch` is the distance between rows.
     head: i32,
     pitch: i32,
-    /// The middles of both servers and of Ana.
+    /// X coordinates of the centres of both servers. `ana` is that of the customer.
     servers: [i32; 2],
     ana: i32,
-    /// A server's size, and where its first card stands from its left edge.
+    /// Width and height of a server's box. `first_card` is the offset of its first card from the left edge.
     server: [i32; 2],
     first_card: i32,
-    /// From one card to the next, and how large one is.
+    /// Distance between cards. `card` is a card's size.
     step: i32,
     card: i32,
-    /// The size of letters: of heads and notes, of a server's name, of what Ana pays.
+    /// Font sizes of headings and notes, server names, and the number of charges.
     letters: [i32; 3],
-    /// From Ana's middle to the first card that she pays, and how many of them there is room for.
+    /// Offset from Ana's centre to her first payment card. `paid_max` is the number of cards that fit.
     paid: i32,
     paid_max: u8,
-    /// Ana's scale.
+    /// SVG transform that scales Ana's avatar.
     scale: &'static str,
 }
 
@@ -68,7 +69,7 @@ const NARROW: Frame = Frame {
     scale: "scale(.56)",
 };
 
-/// The picture. Its rows can be pressed if somebody listens.
+/// Renders the table of runs. Rows are clickable if `rows` is given.
 pub fn drawing(plan: &Plan, runs: &[DeliveryRun], is_narrow: bool, rows: Option<&Rows>) -> Html {
     let frame = if is_narrow { &NARROW } else { &WIDE };
     let Frame { width, height, head, servers, server, ana, .. } = *frame;
@@ -89,7 +90,7 @@ pub fn drawing(plan: &Plan, runs: &[DeliveryRun], is_narrow: bool, rows: Option<
     }
 }
 
-/// A step as a card of that size around a place. The one that ends it all is round.
+/// Renders a step's icon of the given size, centred on a point. The acknowledgement is round.
 pub fn icon(step: Step, [x, y]: [i32; 2], size: i32, fate: Fate) -> Html {
     let (at, corner) = (-size / 2, if step == Step::Confirm { size / 2 } else { 3 });
     let rect = |class: &'static str| {
@@ -171,7 +172,7 @@ impl Frame {
         }
     }
 
-    /// The frame around two steps that are one transaction, of which the first stands there.
+    /// Renders the border around the two steps of a transaction, given the position of the first.
     fn tied(&self, [x, y]: [i32; 2]) -> Html {
         let (edge, height) = (self.card / 2 + self.card / 7, self.card + self.card / 3);
         html! {
@@ -180,7 +181,7 @@ impl Frame {
         }
     }
 
-    /// Ana, and what she has paid.
+    /// Renders Ana and her payments.
     fn pays(&self, vm: &RowVm, y: i32) -> Html {
         let (mood, paid_class) = if vm.n_paid == 1 { (Mood::Good, "start good") } else { (Mood::Bad, "start bad") };
         let (size, left) = (self.card, self.ana + self.paid);
@@ -200,13 +201,13 @@ impl Frame {
         }
     }
 
-    /// The place of a card that is missing.
+    /// Renders the empty slot of a lost payment.
     fn nothing_paid(&self, [x, y]: [i32; 2]) -> Html {
         let [x, y, size] = [x, y, self.card].map(|n| n.to_string());
         html! { <rect class="free none" {x} {y} width={size.clone()} height={size} rx="3" /> }
     }
 
-    /// While there is one row alone: what the cards stand for.
+    /// Renders the legend of the step icons, which is shown when there is only one row.
     fn meaning(&self, plan: &Plan) -> Html {
         let is_wide = self.width > 600;
         let steps = plan.units().into_iter().flatten().enumerate();
@@ -224,7 +225,7 @@ impl Frame {
         html! { <g class="meaning">{ for steps.map(part) }</g> }
     }
 
-    /// In the place of the row that a transaction spares.
+    /// Renders a note in place of the crash point that a transaction eliminates.
     fn no_crash_between(&self, plan: &Plan, n_rows: usize) -> Html {
         let unit = plan.units().into_iter().find(|unit| unit.len() > 1);
         let Some(unit) = unit.filter(|_| n_rows < 4) else { return Html::default() };

@@ -1,4 +1,4 @@
-//! What is fetched once the picture stands: all that the lab offers below it.
+//! Lazy-loaded chunk of the delivery semantics lab: the tabs below the visualisation.
 
 use std::rc::Rc;
 
@@ -20,18 +20,18 @@ use crate::ui::format::fixed;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{changing, hint, nothing, panel, paragraph};
 
-/// The drawer with the run that was chosen.
+/// Id of the tab with the selected run's event log.
 pub const HAPPENED_DRAWER: &str = "drawer-happened";
 const CHANCES_DRAWER: &str = "drawer-chances";
-/// So many messages are played for each figure that needs luck.
+/// Number of messages in each Monte Carlo estimate.
 const N_MESSAGES: u32 = 50_000;
 
-/// What the drawers are made from.
+/// Props of the lazy-loaded tabs.
 #[derive(Clone)]
 pub struct OnceVisit {
     pub session: Session<OnceConfig>,
     pub runs: Rc<Vec<DeliveryRun>>,
-    /// Hears which row is to be told.
+    /// Called with the index of the row that the user selects.
     pub on_choose: Callback<usize>,
     pub frame: Frame,
 }
@@ -49,12 +49,11 @@ static PANELS: Panels<OnceVisit> = Panels {
     report: |of| strings::report(&of.session.config, &of.runs),
 };
 
-/// All that the lab offers.
 pub fn drawers(of: &OnceVisit) -> Html {
     of.frame.drawers(of, &PANELS, &of.session.stamp(), |of| of.session.config.to_signed_query(&fingerprint(&of.runs)))
 }
 
-/// The rows as buttons, and the run of the chosen one, step by step.
+/// Renders a button for each run, and the event log of the selected one.
 fn happened(of: &OnceVisit) -> Html {
     let (plan, runs) = (&of.session.config.plan, &of.runs);
     let chosen = of.session.config.chosen_run(runs);
@@ -81,7 +80,7 @@ fn happened(of: &OnceVisit) -> Html {
     )
 }
 
-/// The worst of every order, with every transaction.
+/// Renders the worst outcome of every combination of step order and transaction.
 fn orders(plan: &Plan) -> Html {
     let line = |order| {
         let worst = |(_, tied): &(&str, _)| strings::worst_of(plan, order, *tied);
@@ -99,8 +98,8 @@ fn orders(plan: &Plan) -> Html {
     )
 }
 
-/// How often a message comes again by bad luck. Playing messages takes some milliseconds, so it waits until somebody
-/// looks.
+/// Renders the probability of redelivery. The simulation takes several milliseconds, so it only runs while the tab is
+/// open.
 fn chances(session: &Session<OnceConfig>, is_open: bool) -> Html {
     panel(
         "chances",
@@ -113,13 +112,13 @@ fn chances(session: &Session<OnceConfig>, is_open: bool) -> Html {
     )
 }
 
-/// The closed forms, and simulated messages beside them.
+/// Renders the closed forms next to the Monte Carlo estimates.
 fn figures(&OnceConfig { plan, loss, .. }: &OnceConfig) -> Html {
     let mean = sample_deliveries(loss, N_MESSAGES, 1).map_or_else(String::new, |mean| {
         format!("{} to {}", fixed(mean.value - mean.half, 3), fixed(mean.value + mean.half, 3))
     });
     let percent = |share: f64| format!("{}\u{a0}%", fixed(share * 100.0, 2));
-    // Work that takes a sixth, a third and two thirds of the time for which the queue waits.
+    // Mean processing times of a sixth, a third and two thirds of the visibility timeout.
     let slow = [1, 2, 4].map(|sixths| {
         let work = Tick(plan.hidden.0 * sixths / 6);
         let (low, high) = sample_again(plan.hidden, work, N_MESSAGES, 1).interval95();

@@ -1,4 +1,5 @@
-//! The lab's page: the rows first, the story and the steps beside them, everything else below.
+//! Page component of the delivery semantics lab: the table of crash points, with the story and step controls beside it
+//! and the tabs below.
 
 use faultline_model::delivery_semantics::table;
 use yew::prelude::*;
@@ -17,7 +18,7 @@ use crate::viz::primitives::Rows;
 
 later! { static DRAWERS: OnceVisit = once_below::once_drawers(tabs::drawers); }
 
-/// The lab.
+/// The lab's root component.
 #[component]
 pub fn OnceLab() -> Html {
     let session = use_session::<OnceConfig>();
@@ -25,7 +26,7 @@ pub fn OnceLab() -> Html {
     let story = use_story(&session);
     let config = &session.config;
     let runs = use_memo(config.plan, table);
-    // Rows come in one after the other when they change, but not when the page opens.
+    // Animate the rows when they change, but not on the first render.
     let opened = use_state(|| config.plan);
     let on_choose = {
         let (session, open) = (session.clone(), frame.open.clone());

@@ -1,42 +1,43 @@
-//! What is seen of each row: the first server, the one that had the payment last, and how often the customer paid.
+//! View model of a row: the first server, the last server that received the payment, and how often the customer was
+//! charged.
 
 use faultline_model::delivery_semantics::{DeliveryRun, Plan, Step, What};
 
 use super::strings;
 
-/// A row of the picture.
+/// View model of one run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RowVm {
     pub first: ServerVm,
-    /// None where the first server did it all.
+    /// `None` if the first server completed the payment.
     pub last: Option<ServerVm>,
-    /// What is said below the last server.
+    /// Note shown below the last server.
     pub note: String,
     pub n_paid: u8,
 }
 
-/// A server with the steps in their order.
+/// View model of a server and its steps.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ServerVm {
     pub name: char,
-    /// Each with what became of it.
+    /// The steps in order, each with its status.
     pub steps: Vec<(Step, Fate)>,
-    /// Before which of the steps it crashed.
+    /// Index of the step before which the server crashed.
     pub cut: Option<usize>,
-    /// Whether it never heard of the payment.
+    /// Whether the server never received the payment.
     pub is_idle: bool,
 }
 
-/// What became of a step.
+/// Status of a processing step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Fate {
     Done,
-    /// The money could not be taken.
+    /// Charging the customer failed.
     Failed,
     NotDone,
 }
 
-/// What is seen of a run.
+/// Builds the view model of a run.
 pub fn row(plan: &Plan, run: &DeliveryRun) -> RowVm {
     let last = run.events.iter().map(|event| event.server).max().unwrap_or_default();
     let is_forgotten = last == 0 && run.crash.is_some();
@@ -68,7 +69,8 @@ fn server(plan: &Plan, run: &DeliveryRun, server: u8) -> ServerVm {
     }
 }
 
-/// The first of the two steps that are one transaction. Only single steps stand before it.
+/// Returns the index of the transaction's first step. Only single steps precede it, so the indices of unit and step
+/// agree.
 pub fn tied_from(plan: &Plan) -> Option<usize> {
     plan.units().iter().position(|unit| unit.len() > 1)
 }

@@ -1,5 +1,4 @@
-//! What the conditions of the lab's challenges mean; those about loads and requests are about the strategy that is
-//! chosen.
+//! Evaluates the conditions of the lab's challenges. Conditions on loads and requests apply to the selected strategy.
 
 use super::run::{Asked, Measure, PlacementRun};
 use super::settings::{ACCESSES, PlacementConfig, SOURCES};
@@ -7,7 +6,7 @@ use super::strings;
 use crate::lab_kit::challenges::Condition;
 use crate::platform::query_values::choice_word;
 
-/// Marks one condition; none that this lab does not know.
+/// Evaluates one condition. Returns `None` if its name or value is invalid.
 pub fn condition(name: &str, value: &str, config: &PlacementConfig, run: &PlacementRun) -> Option<Condition> {
     let outcome = run.outcome(config.shown);
     let number = || value.parse::<u32>().ok();

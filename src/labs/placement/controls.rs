@@ -1,4 +1,4 @@
-//! Which settings stand together: the keys, the requests, the nodes and shards.
+//! Layout of the lab's controls: keys, access pattern, nodes and shards.
 
 use yew::prelude::*;
 
@@ -11,10 +11,10 @@ use crate::ui::widgets::{nothing, panel};
 
 type Placements = Session<PlacementConfig>;
 
-/// A step of the slider for the exponent, in hundredths.
+/// Step of the Zipf exponent slider, in hundredths.
 const ZIPF_STEP: u16 = 5;
 
-/// The settings beside the picture.
+/// Renders the controls beside the visualisation.
 pub fn settings(session: &Placements) -> Html {
     html! {
         <div class="fields">
@@ -30,8 +30,8 @@ pub fn settings(session: &Placements) -> Html {
     }
 }
 
-/// How unevenly the requests are spread. These two sliders show their value in another form than links do, so they are
-/// drawn here.
+/// Renders the slider for the access pattern's skew. It is custom because it formats its value differently from the
+/// URL.
 fn spread(session: &Placements) -> Html {
     let PlacementConfig { access, zipf, percent, .. } = session.config;
     let (id, label, max, value, shown) = match access {
@@ -51,7 +51,7 @@ fn spread(session: &Placements) -> Html {
     slider(Slider { id, label, min: 0, max: max.into(), value: value.to_string(), shown }, &session.drag, on_slide)
 }
 
-/// Settings that are needed more rarely.
+/// Renders the advanced settings.
 pub fn more(session: &Placements) -> Html {
     panel("more", strings::MORE, vec![fields(session, "", &["weights", "seed"])])
 }

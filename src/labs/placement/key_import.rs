@@ -1,7 +1,7 @@
-//! People's own keys: where they are kept, and the panel that takes them.
+//! The user's own keys: their storage, and the import panel.
 //!
-//! A short list travels in the link. A longer one stays in the tab, by its fingerprint, until the tab is closed. A link
-//! to it says the fingerprint, and somebody else has to open the same file. Nothing is sent anywhere.
+//! A short list is stored in the URL. A longer one stays in memory and sessionStorage until the tab is closed, and the
+//! URL contains only its fingerprint, so a recipient must open the same file. Nothing is uploaded.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -20,32 +20,32 @@ use crate::platform::query::shortened;
 use crate::ui::notice::notice;
 use crate::ui::widgets::{hint, nothing, panel};
 
-/// Lists that are kept: enough to undo back and forth between two.
+/// Number of cached lists: enough to undo and redo between two.
 const KEPT_MAX: usize = 3;
 
-/// Own keys, ready to be placed.
+/// An imported list of keys, ready to be placed.
 pub struct OwnKeys {
     pub keys: Rc<Keys>,
-    /// What the rows said besides, and which of them could not be used; its keys are above.
+    /// The import's other columns and errors. Its keys have been moved to `keys`.
     pub read: Rc<key_import::ImportedKeys>,
-    /// The fingerprint of keys and numbers.
+    /// Fingerprint of the keys and their numbers.
     pub name: String,
-    /// The text that they were read from, if it is short enough for a link.
+    /// The source text, if it is short enough for a URL.
     text: String,
 }
 
 thread_local! {
-    /// The lists that were taken last.
+    /// The most recently imported lists.
     static KEPT: RefCell<Vec<Rc<OwnKeys>>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Where the tab keeps the name of the last long list, and the list.
+/// sessionStorage keys for the last long list's fingerprint and contents.
 const IN_TAB: [&str; 2] = ["faultline.keys.name", "faultline.keys"];
 
-/// The most keys that the tab keeps: some megabytes.
+/// Maximum number of keys in sessionStorage, which amounts to a few megabytes.
 const IN_TAB_MAX: usize = 100_000;
 
-/// The own keys of a configuration; none where it has none, or where they are not here.
+/// Returns the configuration's imported keys, or `None` if it has none or they are unavailable.
 pub fn of(config: &PlacementConfig) -> Option<Rc<OwnKeys>> {
     if config.source != Source::Own {
         return None;
@@ -61,22 +61,22 @@ pub fn of(config: &PlacementConfig) -> Option<Rc<OwnKeys>> {
     })
 }
 
-/// A long list that was taken before the page was loaded again.
+/// Restores a long list from sessionStorage after a reload.
 fn in_tab(name: &str) -> Option<Rc<OwnKeys>> {
-    // Pages and tests are also drawn where there is no browser.
+    // Prerendering and tests run without a browser.
     let is_there = IS_LIVE && storage::read_in_tab(IN_TAB[0]).as_deref() == Some(name);
     let text = is_there.then(|| storage::read_in_tab(IN_TAB[1]))??;
     Some(keep(read(&text), "")).filter(|own| own.name == name)
 }
 
-/// Reads a text at once.
+/// Parses a whole text at once.
 fn read(text: &str) -> key_import::ImportedKeys {
     let mut reader = Reader::new(text.len());
     reader.take(text.as_bytes());
     reader.finish()
 }
 
-/// Keeps what was read; `text` is what it was read from, empty if that is too long for a link.
+/// Caches an import. `text` is its source, or empty if that is too long for a URL.
 fn keep(mut read: key_import::ImportedKeys, text: &str) -> Rc<OwnKeys> {
     let name = short_name(fingerprint(&read));
     let keys = Rc::new(std::mem::take(&mut read.keys));
@@ -100,15 +100,15 @@ fn fingerprint(read: &key_import::ImportedKeys) -> u64 {
     hash.mixed()
 }
 
-/// A key as it is shown.
+/// Formats a key for display, truncating it if necessary.
 pub fn shown(key: &[u8]) -> String {
     shortened(&String::from_utf8_lossy(key))
 }
 
-/// Changes a configuration to keys that were read.
+/// Switches a configuration to newly imported keys.
 fn take(config: &mut PlacementConfig, Taken { own, text }: Taken) {
     let text = text.unwrap_or_default();
-    // A list for which the tab has no room is opened again after the page was loaded again.
+    // A list that does not fit in sessionStorage must be imported again after a reload.
     let list = (text.is_empty() && own.keys.len() <= IN_TAB_MAX).then(|| written(&own));
     let own = keep(own, &text);
     if let Some(list) = list {
@@ -120,12 +120,12 @@ fn take(config: &mut PlacementConfig, Taken { own, text }: Taken) {
     config.own = text;
 }
 
-/// Whether a link speaks of keys that are not here: its run is then none of those that it showed.
+/// Returns whether the URL refers to keys that are unavailable, in which case the run differs from the shared one.
 pub fn is_missing(config: &PlacementConfig) -> bool {
     config.source == Source::Own && of(config).is_none()
 }
 
-/// Says so where a link speaks of keys that are not here.
+/// Renders a notice if the URL refers to keys that are unavailable.
 pub fn missing(shown: &PlacementState) -> Html {
     let config = shown.config();
     if !is_missing(config) {
@@ -136,7 +136,7 @@ pub fn missing(shown: &PlacementState) -> Html {
     notice(strings::OWN_MISSING, html! { <p>{ text }</p> })
 }
 
-/// The panel that takes own keys, and says what was read.
+/// Renders the import panel with a summary of the imported keys.
 pub fn own_keys(shown: &PlacementState) -> Html {
     let session = shown.session.clone();
     let on_take = Callback::from(move |taken: Taken| session.change(false, move |config| take(config, taken)));

@@ -1,4 +1,4 @@
-//! The strategies as pictures: lanes of marks and bars, drawn as SVG.
+//! Renders the comparison of strategies as SVG: one lane per node, with key marks and load bars.
 
 use yew::prelude::*;
 
@@ -8,14 +8,14 @@ use super::view_model::{self, ColumnVm, Lanes, Layout, tenths};
 use crate::ui::viewport::Room;
 use faultline_model::placement::ring::letters;
 
-/// Above this many thousandths of its fair share a node is called hot.
+/// Load above which a node is highlighted as hot, in thousandths of its fair share.
 const HOT: u32 = 1_500;
-/// From one line of the words on requests to the next.
+/// Line height of the fan-out labels.
 const LINE: i32 = 150;
-/// In the golden picture: room for a strategy's name.
+/// Height of a strategy's title in the static visualisation.
 const TITLE: i32 = 180;
 
-/// The head of the columns.
+/// Renders the column headings.
 pub fn heads(run: &PlacementRun, measures: &[Measure], layout: &Layout) -> Html {
     html! {
         <svg class="lanes heads" aria-hidden="true" viewBox={format!("0 0 {} 17", tenths(layout.width))}>
@@ -38,7 +38,7 @@ fn head_texts(run: &PlacementRun, measures: &[Measure], layout: &Layout) -> Html
     }
 }
 
-/// A strategy's lanes, as a picture of its own.
+/// Renders one strategy's lanes as a separate SVG.
 pub fn lanes(run: &PlacementRun, outcome: &StrategyOutcome, measures: &[Measure], layout: &Layout) -> Html {
     let (height, inner) = drawn(run, outcome, measures, layout);
     html! {
@@ -49,7 +49,7 @@ pub fn lanes(run: &PlacementRun, outcome: &StrategyOutcome, measures: &[Measure]
     }
 }
 
-/// All strategies in one picture, to look at. A narrow page has room for what is most uneven.
+/// Renders all strategies in one static SVG. A narrow viewport shows only the most skewed measure.
 pub fn still_picture(run: &PlacementRun, room: Room) -> Html {
     let layout = if room.is_narrow { Layout::NARROW } else { Layout::WIDE };
     let unevenness = |measure: &Measure| {
@@ -81,7 +81,7 @@ pub fn still_picture(run: &PlacementRun, room: Room) -> Html {
     }
 }
 
-/// The height of a strategy's lanes, and what is in them.
+/// Returns the height and contents of a strategy's lanes.
 fn drawn(run: &PlacementRun, outcome: &StrategyOutcome, measures: &[Measure], layout: &Layout) -> (i32, Html) {
     let shares: Vec<Vec<u32>> = measures.iter().map(|measure| run.shares(outcome, *measure)).collect();
     let loads: Vec<&[u32]> = shares.iter().map(Vec::as_slice).collect();
@@ -118,7 +118,7 @@ fn column(at: usize, vm: &ColumnVm, busiest: String, is_hot: bool) -> Html {
     }
 }
 
-/// How many nodes each kind of request asks.
+/// Renders the number of nodes that each kind of request queries.
 fn asks(run: &PlacementRun, outcome: &StrategyOutcome, x: i32) -> Html {
     let line = |(at, (n, request)): (i32, (String, &'static str))| {
         let y = tenths(view_model::HEAD + 90 + at * LINE);

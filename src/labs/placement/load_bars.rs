@@ -1,6 +1,6 @@
-//! What each server has to do under one strategy, as bars beside a fair share: the picture of lessons and previews.
+//! Bar charts of each server's load against its fair share under one strategy, for lessons and link previews.
 //!
-//! Measures that load the servers alike share a chart, so that there are no more charts than there is to tell.
+//! Measures with nearly the same distribution share one chart, to avoid redundant charts.
 
 use faultline_model::placement::ring::letters;
 use yew::prelude::*;
@@ -9,38 +9,38 @@ use super::run::{Measure, PlacementRun, StrategyOutcome};
 use super::strings;
 use super::view_model::busiest;
 
-/// Two measures are alike if no server differs by more than this, in thousandths of an equal share.
+/// Largest per-server difference at which two measures share a chart, in thousandths of an equal share.
 const ALIKE: u32 = 50;
-/// From how many thousandths of its fair share on a server has too much to do.
+/// Load from which a server is overloaded, in thousandths of its fair share.
 const HOT: u32 = 1_300;
-/// The shortest scale, in thousandths of an equal share: what is nearly even looks so.
+/// Minimum axis range in thousandths of an equal share, so that nearly even loads look even.
 const SCALE_MIN: u32 = 2_000;
 
-/// The widest that a chart gets, and from one to the next.
+/// Maximum width of a chart; `GAP` separates charts.
 const CHART: i32 = 560;
 const GAP: i32 = 36;
-/// Above the bars, for two lines of words; below them, for one; left of them, for the names.
+/// Margins: two lines of text above the bars (`HEAD`), one below (`FOOT`), and the names on the left (`NAMES`).
 const HEAD: i32 = 60;
 const FOOT: i32 = 34;
 const NAMES: i32 = 26;
-/// All bars of a chart together, and the least and most of one. On a phone they are lower, since the charts stand below
-/// each other.
+/// Total height of a chart's bars. `ROW` bounds the height of each; on phones, where charts are stacked, the maximum is
+/// `ROW_NARROW`.
 const BARS: i32 = 300;
 const ROW: (i32, i32) = (9, 34);
 const ROW_NARROW: i32 = 26;
-/// A lower bar has no name of its own, unless it is the one to look at.
+/// Minimum row height for a label. The hot server is always labelled.
 const NAMED: i32 = 16;
 
-/// Bars for one measure, or for several that are alike.
+/// A bar chart for one measure, or for several with the same distribution.
 struct Chart {
     measures: Vec<Measure>,
-    /// What each server does, in thousandths of an equal share of what people ask for.
+    /// Each server's load, in thousandths of an equal share of the clients' demand.
     shares: Vec<u32>,
-    /// The server that has too much to do.
+    /// The overloaded server, if any.
     hot: Option<usize>,
 }
 
-/// The picture. On a phone the charts stand one below the other.
+/// Renders the charts: side by side, or stacked on a phone.
 pub fn shares(run: &PlacementRun, outcome: &StrategyOutcome, is_narrow: bool) -> Html {
     let charts = charts(run, outcome);
     let (width, n) = (if is_narrow { 360 } else { 900 }, charts.len() as i32);
@@ -65,7 +65,7 @@ pub fn shares(run: &PlacementRun, outcome: &StrategyOutcome, is_narrow: bool) ->
     }
 }
 
-/// The charts that it takes: a measure that is like the one before it stands with that one.
+/// Groups the measures into charts, merging those with nearly the same distribution.
 fn charts(run: &PlacementRun, outcome: &StrategyOutcome) -> Vec<Chart> {
     let mut charts: Vec<Chart> = Vec::new();
     for measure in Measure::ALL {
@@ -92,9 +92,9 @@ impl Chart {
     }
 }
 
-/// How bars are drawn.
+/// Dimensions of a chart's bars.
 struct Frame {
-    /// How long the longest is.
+    /// Length of a bar at full scale.
     room: i32,
     row: i32,
     scale: u32,

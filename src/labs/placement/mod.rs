@@ -1,9 +1,9 @@
-//! The placement lab: the same keys, placed on nodes by five strategies.
+//! The partitioning lab: places the same keys on nodes with five strategies.
 //!
-//! `settings` are what a link carries. `run` puts it to the model: the keys, the requests, what each strategy makes of
-//! them; a million keys are placed in pieces. `picture` says where the marks and bars stand and `words` what the
-//! outcome is, both pure; the rest is Yew: the `crowd` at each server, the `lanes` of all `strategies`, the `controls`,
-//! the `panels`, people's `own` keys.
+//! `settings` defines the URL parameters. `run` feeds them to the model, as a resumable job because there may be a
+//! million keys. `view_model` (geometry) and `strings` (UI strings) are pure. The rest is Yew: `server_load` is the
+//! main visualisation, `strategies` and `lanes` compare all strategies, `controls` and `panels` hold the settings and
+//! tables, and `key_import` takes the user's own keys.
 
 mod challenge;
 mod controls;
@@ -32,7 +32,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::PLACEMENT;
 
-/// The lab's code.
+/// The lab's descriptor.
 pub const EXHIBIT: Exhibit = Exhibit {
     lab: LAB,
     keys: &lockable::<_, { n_lockable(PlacementConfig::SETTINGS) }>(PlacementConfig::SETTINGS),
@@ -51,18 +51,18 @@ pub const EXHIBIT: Exhibit = Exhibit {
 
 later! { pub static PICTURE: PictureQuery = placement_picture::placement_still(still); }
 
-/// The picture of a scenario, to look at.
+/// Renders the static visualisation for a query.
 fn still(shown: &PictureQuery) -> Html {
     let config = PlacementConfig::from_query(&shown.query).0;
     let run = PlacementRun::of(&config);
-    // A link that names a strategy is about that one.
+    // A URL that names a strategy shows only that one.
     match shown.query.contains("show=") {
         true => load_bars::shares(&run, run.outcome(config.shown), shown.room.is_narrow),
         false => lanes::still_picture(&run, shown.room),
     }
 }
 
-/// What can be hidden: the parts of the page by their class, each with its heading.
+/// Sections that an embed can hide: each CSS class with its heading.
 const PARTS: &[Knob] = &[
     ("beside", strings::SETTINGS),
     ("details", strings::DETAILS),

@@ -1,4 +1,4 @@
-//! The panels below the picture.
+//! Panels of the lab's tabs: per-node loads, request fan-out, salting and shard sizing.
 
 use yew::prelude::*;
 
@@ -9,7 +9,7 @@ use crate::lab_kit::controls::fields;
 use crate::ui::table::{Row, head, row, table, text};
 use crate::ui::widgets::{hint, once_running, panel, paragraph, status};
 
-/// The figures of the strategy that is looked at, node by node.
+/// Renders the selected strategy's load per node.
 pub fn details(shown: &PlacementState) -> Html {
     let (run, outcome) = (&shown.run, shown.chosen());
     let line = |at: usize| row(strings::node(run, at), strings::node_cells(run, outcome, at));
@@ -28,7 +28,7 @@ pub fn details(shown: &PlacementState) -> Html {
     )
 }
 
-/// What each kind of request touches under each strategy.
+/// Renders the fan-out of each kind of request under each strategy.
 pub fn touches(shown: &PlacementState) -> Html {
     let run = &shown.run;
     let columns: Vec<Html> = std::iter::once(text(strings::STRATEGY))
@@ -57,14 +57,14 @@ fn touched(run: &PlacementRun, outcome: &StrategyOutcome, asked: Asked) -> Html 
     html! { <span class="touched"><strong>{ nodes }</strong><small>{ rest }</small></span> }
 }
 
-/// Hot keys, and what salting them does.
+/// Renders the salting controls and their effect.
 pub fn hot_keys(shown: &PlacementState) -> Html {
     let fields = once_running(|| fields(&shown.session, "", &["m", "salt"]));
     let sentence = strings::salt_line(&shown.run, shown.config()).unwrap_or_else(|| strings::NOT_SALTED.to_owned());
     panel("hot-keys", strings::HOT, vec![fields, status(sentence), before_and_after(shown), hint(strings::HOT_HINT)])
 }
 
-/// The busiest node of each strategy, without salt and with it.
+/// Renders each strategy's busiest node before and after salting.
 fn before_and_after(shown: &PlacementState) -> Html {
     let run = &shown.run;
     let Some(unsalted) = &run.unsalted else { return html! { <div hidden=true></div> } };
@@ -76,7 +76,7 @@ fn before_and_after(shown: &PlacementState) -> Html {
     table(strings::HOT, &head(&strings::HOT_COLUMNS), rows)
 }
 
-/// How many shards: what each number comes to, now and with more data.
+/// Renders the shard sizing table, for the current data and after growth.
 pub fn sizing(shown: &PlacementState) -> Html {
     let fields = once_running(|| fields(&shown.session, "inline", &["gb", "mbs", "overhead"]));
     let line = |sizing: &Sizing| row(strings::sizing_name(sizing), strings::sizing_cells(sizing));

@@ -1,4 +1,4 @@
-//! The panel on request routing: the same requests while shards move, by each of the three who may have the table.
+//! The request routing panel: compares the three routing approaches on the same requests while shards move.
 
 use faultline_model::maths::routing::{calm_hops, stale_share};
 use faultline_model::placement::routing::{
@@ -14,12 +14,12 @@ use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{hint, panel, status};
 use crate::viz::chart::{Axis, Chart, Series, chart};
 
-/// Who has the table, each a row and a line.
+/// The routing approaches; each is a table row and a chart series.
 pub const ROUTES: [Route; 3] = [Route::AnyNode, Route::Tier, Route::Client];
-/// How many seconds are a point of the chart.
+/// Seconds per point of the chart.
 const POINT_S: usize = 5;
 
-/// How the requests fared by one of the three.
+/// Settings and results of one routing approach.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Routed {
     pub route: Route,
@@ -28,7 +28,7 @@ pub struct Routed {
 }
 
 impl Routed {
-    /// By all three, in the order of [`ROUTES`].
+    /// Simulates all three approaches, in the order of [`ROUTES`].
     pub fn all(config: &PlacementConfig) -> [Routed; 3] {
         let settings = Routing {
             n_nodes: u16::from(config.n_nodes).max(2),
@@ -42,24 +42,24 @@ impl Routed {
         })
     }
 
-    /// Mean hops while every table is right, in closed form.
+    /// Returns the closed-form mean hops while all routing tables are current.
     pub fn calm_hops(&self) -> f64 {
         calm_hops(self.route, self.settings.n_nodes)
     }
 
-    /// Before anything moved.
+    /// Returns the statistics from before any shard moved.
     pub fn calm(&self) -> Count {
         self.outcome.between(0, MOVES_FROM_S)
     }
 
-    /// While shards move, and after the first reading of the tables since then, if that is soon enough.
+    /// Returns the statistics while shards move, skipping a ramp-up of one refresh interval (at most a minute).
     pub fn moving(&self) -> Count {
         let ramp_s = u32::from(self.settings.refresh_s).min(MOVES_FROM_S);
         self.outcome.between(MOVES_FROM_S + ramp_s, MOVES_TO_S)
     }
 
-    /// The share of wrong entries in closed form, where nobody corrects them and the time suffices. Nodes know of the
-    /// moves in which they take part: there is none for their tables.
+    /// Returns the closed-form share of stale entries. It applies only if requests are forwarded and the refresh
+    /// interval fits the ramp-up, and not to nodes' own tables, since nodes know of their own moves.
     pub fn stale(&self) -> Option<f64> {
         let Routing { moves_per_min, n_shards, refresh_s, n_nodes, .. } = self.settings;
         let is_forwarded = self.settings.on_wrong_node == OnWrongNode::Forward && self.route != Route::AnyNode;
@@ -68,7 +68,7 @@ impl Routed {
     }
 }
 
-/// The panel.
+/// Renders the panel.
 pub fn routes(shown: &PlacementState, is_narrow: bool) -> Html {
     let all = Routed::all(shown.config());
     let rows = all.iter().map(|routed| row(words::route(routed.route), words::cells(routed))).collect();
@@ -86,7 +86,7 @@ pub fn routes(shown: &PlacementState, is_narrow: bool) -> Html {
     )
 }
 
-/// How many requests come to a former owner first, over time.
+/// Charts the share of misrouted requests over time.
 fn wrong(all: &[Routed; 3], is_narrow: bool) -> Html {
     let series = |routed: &Routed| {
         let point = |(at, seconds): (usize, &[Count])| {

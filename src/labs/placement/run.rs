@@ -1,8 +1,7 @@
-//! The run of a configuration: the keys, their requests, the shards that each strategy puts them on, and what that
-//! comes to for the nodes.
+//! Runs a configuration: the keys and their requests, each strategy's shards, and the resulting load per node.
 //!
-//! Putting keys on shards is a job that a worker can do ([`faultline_jobs::placing`]). Which nodes have the shards is
-//! reckoned last, from the shards alone, so that the number of nodes moves at once.
+//! Assigning keys to shards is a job that can run in a Web Worker ([`faultline_jobs::placement_job`]). Shards are
+//! mapped to nodes afterwards, without touching the keys, so changing the number of nodes takes effect immediately.
 
 use std::rc::Rc;
 
@@ -19,46 +18,46 @@ use super::key_import;
 use super::settings::{PlacementConfig, Sizes};
 use super::view_model::CELLS;
 
-/// What a node carries.
+/// A measure of a node's load.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Measure {
-    /// Bytes of its records.
+    /// Bytes stored.
     Data,
-    /// Reads that it is asked for.
+    /// Reads received.
     Reads,
-    /// Writes that it is asked for.
+    /// Writes received.
     Writes,
 }
 
-/// What a strategy comes to.
+/// The result of one strategy.
 #[derive(Debug, Clone, PartialEq)]
 pub struct StrategyOutcome {
     pub strategy: Strategy,
-    /// The node of each key that is drawn.
+    /// The node of each displayed key.
     pub cells: Vec<u16>,
     pub nodes: Vec<NodeLoad>,
 }
 
-/// What the strategies come to on the nodes.
+/// The results of all strategies on the configured nodes.
 pub struct PlacementRun {
     pub placed: Rc<Placed>,
     pub nodes: Nodes,
-    /// What each node has to carry by its weight, in thousandths of an equal share.
+    /// Each node's fair share by weight, in thousandths of an equal share.
     pub fair: Vec<u32>,
-    /// The first and the last key that are drawn.
+    /// The first and last displayed keys.
     pub ends: (String, String),
-    /// The longest bar, in thousandths of an equal share.
+    /// The largest load under any strategy and measure, in thousandths of an equal share.
     pub most: u32,
     pub outcomes: Vec<StrategyOutcome>,
-    /// The same without salt, where anything is salted.
+    /// The outcomes without salting, if salting is enabled.
     pub unsalted: Option<Vec<StrategyOutcome>>,
 }
 
 impl Measure {
-    /// All of them.
+    /// All measures.
     pub const ALL: [Measure; 3] = [Measure::Data, Measure::Reads, Measure::Writes];
 
-    /// Of a node.
+    /// Returns this measure of a node's load.
     pub fn of(self, load: &NodeLoad) -> u64 {
         match self {
             Measure::Data => load.own.bytes,
@@ -69,12 +68,12 @@ impl Measure {
 }
 
 impl PlacementRun {
-    /// The whole run at once.
+    /// Computes the whole run synchronously.
     pub fn of(config: &PlacementConfig) -> PlacementRun {
         PlacementRun::on(config, Rc::new(job::run(placing(config))))
     }
 
-    /// What comes of shards on the nodes of a configuration.
+    /// Maps already placed shards to the configuration's nodes.
     pub fn on(config: &PlacementConfig, placed: Rc<Placed>) -> PlacementRun {
         let nodes = config.nodes();
         let equal = |weight: &u16| u64::from(*weight) * nodes.n() as u64 * 1_000 / nodes.weight();
@@ -93,13 +92,13 @@ impl PlacementRun {
         run
     }
 
-    /// The outcome of a strategy.
+    /// Returns a strategy's outcome.
     pub fn outcome(&self, strategy: Strategy) -> &StrategyOutcome {
         let at = Strategy::ALL.iter().position(|it| *it == strategy).unwrap_or_default();
         &self.outcomes[at]
     }
 
-    /// How much there is of a measure, if nobody is asked in vain and no read has to ask several sub-keys.
+    /// Returns the clients' total demand for a measure, without amplification by broadcasts or salting.
     pub fn total(&self, measure: Measure) -> u64 {
         let placed = &self.placed;
         let total = placed.unsalted.first().unwrap_or(&placed.loads[0]).total();
@@ -110,48 +109,48 @@ impl PlacementRun {
         }
     }
 
-    /// What each node carries, in thousandths of an equal share.
+    /// Returns each node's load, in thousandths of an equal share.
     pub fn shares(&self, outcome: &StrategyOutcome, measure: Measure) -> Vec<u32> {
         let (n, total) = (self.nodes.n() as u128, u128::from(self.total(measure).max(1)));
         let share = |node: &NodeLoad| (u128::from(measure.of(node)) * n * 1_000 / total) as u32;
         outcome.nodes.iter().map(share).collect()
     }
 
-    /// The share of a node as a multiple of its own fair share, in thousandths.
+    /// Converts a node's load to thousandths of its own fair share.
     pub fn times_fair(&self, share: u32, node: usize) -> u32 {
         (u64::from(share) * 1_000 / u64::from(self.fair[node].max(1))) as u32
     }
 
-    /// What all servers have to do, in thousandths of what people ask for: more where one request asks several times.
+    /// Returns the servers' total load in thousandths of the demand. It exceeds 1,000 if requests fan out.
     pub fn work(&self, outcome: &StrategyOutcome, measure: Measure) -> u32 {
         let done: u128 = outcome.nodes.iter().map(|node| u128::from(measure.of(node))).sum();
         (done * 1_000 / u128::from(self.total(measure).max(1))) as u32
     }
 
-    /// The part of a server in all that is done, over its fair share, in thousandths.
+    /// Returns a node's share of the total load relative to its fair share, in thousandths.
     pub fn skew(&self, outcome: &StrategyOutcome, measure: Measure, node: usize) -> u32 {
         let times = u64::from(self.times_fair(self.shares(outcome, measure)[node], node));
         (times * 1_000 / u64::from(self.work(outcome, measure).max(1))) as u32
     }
 
-    /// What a request touches.
+    /// Returns the fan-out of a kind of request.
     pub fn touched(&self, outcome: &StrategyOutcome, asked: Asked) -> &Touched {
         let (_, touched) = &self.placed.touched[asked as usize];
         &touched[outcome.strategy as usize]
     }
 
-    /// How many nodes a request asks.
+    /// Returns the number of nodes that a kind of request queries.
     pub fn n_asked(&self, outcome: &StrategyOutcome, asked: Asked) -> usize {
         self.touched(outcome, asked).n_nodes(&self.nodes)
     }
 
-    /// How many shards a node has.
+    /// Returns the number of shards on a node.
     pub fn n_shards_of(&self, node: usize) -> u32 {
         let shards = self.nodes.shards_of(node, self.placed.placer.n_shards());
         shards.end - shards.start
     }
 
-    /// A short name of all loads and of what is drawn.
+    /// Returns a short hash of all loads and displayed keys.
     pub fn fingerprint(&self) -> String {
         let mut hash = Fnv1a::default();
         for outcome in &self.outcomes {
@@ -177,27 +176,28 @@ impl StrategyOutcome {
     }
 }
 
-/// All that the shards depend on, but for own keys.
+/// Returns the placement task: everything that the shards depend on, except imported keys.
 pub fn task(config: &PlacementConfig) -> PlacingTask {
     let (dataset, access, salting) = (config.dataset(), config.access(), config.salting());
     PlacingTask { dataset, access, n_shards: config.n_shards, salting, n_drawn: CELLS }
 }
 
-/// The work of placing all keys.
+/// Creates the job that places all keys.
 pub fn placing(config: &PlacementConfig) -> Work {
     Work::new(task(config), key_import::of(config).map(|own| (own.keys.clone(), own.read.clone())))
 }
 
-/// A way to choose the number of shards, and what it comes to.
+/// A row of the sizing table: a sharding policy and its results.
 pub struct Sizing {
-    /// Whether the number stays, or shards are split when they grow.
+    /// Whether the number of shards is fixed; otherwise shards split as they grow.
     pub is_fixed: bool,
-    /// Whether the data have grown by then.
+    /// Whether the row is for the grown data.
     pub is_grown: bool,
     pub sized: sizing::Sized,
 }
 
-/// Ways to choose the number of shards: as set, ten times as many, and by splitting; now and when the data have grown.
+/// Returns the sizing rows: the configured number of shards, ten times as many, and dynamic splitting, each now and
+/// after growth.
 pub fn sizings(config: &PlacementConfig) -> Vec<Sizing> {
     let Sizes { gb, mb_s, overhead_mb } = config.sizes;
     let now = sizing::Sizing {

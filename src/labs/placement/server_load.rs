@@ -1,5 +1,5 @@
-//! What each server has to do under the strategy that is looked at: a column of circles that is as high as it is, and
-//! the people who wait for it.
+//! The lab's main visualisation: each server's load under the selected strategy as a column of circles, with the
+//! clients that wait for it.
 
 use faultline_model::placement::load::NodeLoad;
 use faultline_model::placement::ring::letters;
@@ -12,30 +12,33 @@ use super::view_model::busiest;
 use crate::viz::avatar::{Mood, Speaker, person, says};
 use crate::viz::primitives::{machine_of_lines, text};
 
-/// So many circles are all requests, if each is asked for once.
+/// Number of circles that represent the total demand.
 const CIRCLES: u32 = 120;
-/// From how many thousandths of its share on a server has too much to do.
+/// Load from which a server is overloaded, in thousandths of its fair share.
 const HOT: u32 = 1_300;
-/// Names stand in columns that are at least so wide.
+/// Minimum column width for a server label.
 const NAMED_MIN: i32 = 22;
 
-/// Where things stand, in units of the picture.
+/// Dimensions of the visualisation, in SVG units.
 struct Frame {
     is_tall: bool,
     width: i32,
-    /// Left of the columns, for words.
+    /// Left margin for labels.
     left: i32,
-    /// How high the columns can be.
+    /// Baseline of the columns, which is also their maximum height.
     base: i32,
-    /// From one circle to the next, and the half of one; and how many stand side by side at most.
+    /// Distance between circle centres.
     pitch: i32,
     radius: i32,
+    /// Maximum number of circles per row.
     in_row: i32,
-    /// The case of a server, and the letters on it and of what is said.
+    /// Size of a server's box.
     case: [i32; 2],
+    /// Font sizes of server labels and of other text.
     letters: [i32; 2],
-    /// From a server down to who asks it, and how large people are.
+    /// Vertical distance from the servers to the clients.
     people: i32,
+    /// Scale of the client figures.
     scale: &'static str,
 }
 
@@ -66,14 +69,14 @@ const TALL: Frame = Frame {
     scale: "0.64",
 };
 
-/// Who stands below the servers: whom she asks, how she feels, and what she says.
+/// The client below the servers: which servers she queries, her expression and her speech bubble.
 struct Waiting {
     asked: Vec<usize>,
     mood: Mood,
     description: [String; 2],
 }
 
-/// The servers with what they have to do, as a picture with its sentence.
+/// Renders the servers with their loads, and an accessible description.
 pub fn crowd(
     config: &PlacementConfig,
     run: &PlacementRun,
@@ -99,7 +102,7 @@ pub fn crowd(
     }
 }
 
-/// How much of each server's work is for the celebrity, in thousandths of an equal share.
+/// Returns the celebrity's part of each server's load, in thousandths of an equal share.
 fn hers(config: &PlacementConfig, run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> Vec<u32> {
     let (placed, n) = (&run.placed, run.nodes.n());
     let hottest = &placed.hottest;
@@ -116,7 +119,7 @@ fn hers(config: &PlacementConfig, run: &PlacementRun, outcome: &StrategyOutcome,
     let own = |node: usize| if node == owner { requests } else { 0 };
     let plain = run.unsalted.as_ref().and_then(|all| all.iter().find(|it| it.strategy == outcome.strategy));
     let of = |node: usize| match plain {
-        // What salting has brought to a server is hers, too.
+        // Load that salting has added to a server is also the celebrity's.
         Some(plain) => {
             let load = |loads: &[NodeLoad]| measure.of(&loads[node]);
             (load(&outcome.nodes) + own(node)).saturating_sub(load(&plain.nodes))
@@ -166,8 +169,8 @@ impl Frame {
         (self.width - self.left - 6) / n.max(1) as i32
     }
 
-    /// A server with its column, and the line of its fair share beside that. What it has to do, its fair share and what
-    /// is the celebrity's are in thousandths of an equal share.
+    /// Renders a server with its column and fair-share line. The load, the fair share and the celebrity's part are in
+    /// thousandths of an equal share.
     fn column(&self, node: usize, n: usize, [share, fair, hers]: [u32; 3]) -> Html {
         let (x, step) = (self.x(node, n), self.step(n));
         let in_row = ((step - 2) / self.pitch).clamp(1, self.in_row);
@@ -201,7 +204,7 @@ impl Frame {
         }
     }
 
-    /// What a circle is, and where a fair share ends.
+    /// Renders the legend for the circles and the fair-share line.
     fn legend(&self, n: usize, measure: Measure, has_celebrity: bool) -> Html {
         let (size, radius) = (self.letters[1], self.radius);
         let line = |nth: i32, class: &'static str, label: String| {
@@ -217,7 +220,7 @@ impl Frame {
             }
         };
         let celebrity = if has_celebrity { strings::FOR_CLEO } else { "" };
-        // Below the line of the first server, on a phone in two lines.
+        // Below the first server's line; on a phone, wrapped over two lines.
         let y = self.base - CIRCLES as i32 / n.max(1) as i32 * self.pitch / self.in_row + size + 4;
         let [first, second] = if self.is_tall { strings::FAIR_SHARE_LINES } else { [strings::FAIR_SHARE, ""] };
         html! {
@@ -230,13 +233,13 @@ impl Frame {
         }
     }
 
-    /// Ana below the servers that she asks, and the celebrity beside her where she is the reason.
+    /// Renders Ana below the servers that she queries, with the celebrity beside her if the celebrity causes the wait.
     fn waiting(&self, of: &Waiting, n: usize, has_celebrity: bool) -> Html {
         let Frame { is_tall, width, base, case: [_, case], people, scale, letters: [_, size], .. } = *self;
         let is_two = has_celebrity && of.mood == Mood::Bad;
         let half = if is_two { people * 5 / 8 } else { 0 };
         let middle = of.asked.iter().map(|node| self.x(*node, n)).sum::<i32>() / of.asked.len().max(1) as i32;
-        // Two of them and what is said need room on the right or on the left.
+        // Two figures and the speech bubble need space on the right or the left.
         let bubble_size = if is_tall { [128, 44] } else { [196, 60] };
         let x = middle.clamp(people / 2 + half, width - people / 2 - half);
         let (foot, y) = (base + case + 8, base + case + people);

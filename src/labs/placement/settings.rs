@@ -1,4 +1,4 @@
-//! What a run of the lab depends on, a row a setting.
+//! The lab's configuration, and the table that maps each setting to its URL key and control.
 
 use faultline_model::decimal::Decimal;
 use faultline_model::placement::access::Access;
@@ -14,27 +14,26 @@ use crate::lab_kit::setting::{
 use crate::platform::query::shortened;
 use crate::platform::query_values::{Choices, parse_whole};
 
-/// The most keys that are made by rule.
+/// Maximum number of generated keys.
 const N_KEYS_MAX: u32 = 1_000_000;
-/// The most nodes that are drawn.
+/// Maximum number of nodes that can be displayed.
 const N_NODES_MAX: u8 = 64;
-/// The most shards.
 const N_SHARDS_MAX: u32 = 1_024;
-/// The most keys that are salted.
+/// Maximum number of salted names.
 const N_HOT_MAX: u8 = 100;
-/// The fewest sub-keys of one salted key. A single one would not spread the writes.
+/// Minimum number of sub-keys per salted name; a single one would not spread the writes.
 const SALTS_MIN: u16 = 2;
-/// The most sub-keys of one salted key.
+/// Maximum number of sub-keys per salted name.
 const SALTS_MAX: u16 = 100;
-/// The greatest exponent of Zipf's law, in hundredths.
+/// Maximum Zipf exponent, in hundredths.
 pub const ZIPF_MAX: u16 = 200;
-/// The most bytes of own keys that a link carries.
+/// Maximum size of imported keys in a URL, in bytes.
 pub const OWN_BYTES_MAX: usize = 2_000;
-/// The most data that is reckoned with, in GB.
+/// Maximum data size for sizing, in GB.
 const GB_MAX: u32 = 1_000_000;
-/// The most that a node moves, in MB a second.
+/// Maximum transfer speed of a node, in MB per second.
 const MB_S_MAX: u32 = 10_000;
-/// The most that a shard costs, in MB.
+/// Maximum memory overhead per shard, in MB.
 const OVERHEAD_MB_MAX: u32 = 1_000;
 const WEIGHT_MAX: u32 = 100;
 
@@ -55,11 +54,11 @@ const STRATEGIES: Choices<Strategy> = &[
     ("random", Strategy::Random),
     ("compound", Strategy::Compound),
 ];
-/// What a node does with a request for a shard that it gave away.
+/// URL values for a node's response to a misrouted request.
 const WRONG: Choices<OnWrongNode> =
     &[("forward", OnWrongNode::Forward), ("redirect", OnWrongNode::Redirect), ("error", OnWrongNode::Error)];
 
-// The numbers at which sliders stop that have too many for a step each.
+// Slider stops for ranges that are too large for steps of one.
 const KEYS: &[u32] =
     &[100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000, 200_000, 500_000, 1_000_000];
 const SHARDS: &[u32] = &[1, 2, 3, 4, 6, 8, 12, 16, 24, 48, 64, 96, 128, 256, 384, 512, 1_024];
@@ -70,16 +69,16 @@ const CLIENTS: &[u32] = &[1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000];
 /// The slider for the number of sub-keys.
 const SALTS: Control = Control::Slider { min: SALTS_MIN as i32, max: SALTS_MAX as i32, unit: "" };
 
-/// Where the keys come from.
+/// Source of the keys.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Source {
-    /// Made by rule and seed.
+    /// Generated from the seed.
     Made(DataKind),
-    /// Given by the student.
+    /// Imported by the user.
     Own,
 }
 
-/// How requests are spread over the keys.
+/// Distribution of requests over the keys.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum AccessKind {
     Uniform,
@@ -91,9 +90,9 @@ pub enum AccessKind {
 #[derive(Debug, Clone, PartialEq)]
 pub struct PlacementConfig {
     pub source: Source,
-    /// Own keys that are short enough for the link, as they were given.
+    /// Text of the imported keys, if it is short enough for the URL.
     pub own: String,
-    /// The fingerprint of own keys that are not in the link; empty for none.
+    /// Fingerprint of imported keys that are not in the URL; otherwise empty.
     pub own_name: String,
     /// 1 to [`N_KEYS_MAX`].
     pub n_keys: u32,
@@ -104,34 +103,34 @@ pub struct PlacementConfig {
     pub percent: u8,
     /// 1 to [`N_NODES_MAX`].
     pub n_nodes: u8,
-    /// The weights of the first nodes; that of all others is 1.
+    /// Weights of the first nodes; the others have weight 1.
     pub weights: Vec<u16>,
     /// 1 to [`N_SHARDS_MAX`].
     pub n_shards: u32,
-    /// How many of the hottest keys are salted.
+    /// Number of hottest names to salt.
     pub n_hot: u8,
-    /// Over how many sub-keys each.
+    /// Number of sub-keys per salted name.
     pub salts: u16,
-    /// Where the number of a sub-key stands.
+    /// Position of the salt.
     pub side: Side,
-    /// The strategy whose details are shown.
+    /// The selected strategy.
     pub shown: Strategy,
     pub sizes: Sizes,
-    /// How requests find their shard; of nodes, shards and seed those above count.
+    /// Routing settings. Their nodes, shards and seed are overridden by the fields of this struct.
     pub routing: Routing,
     pub seed: u64,
-    /// The fingerprint of the trace that whoever shared the link saw.
+    /// Fingerprint of the run that the URL's author saw.
     pub trace: Option<String>,
 }
 
-/// What the panel on the number of shards reckons with.
+/// Inputs of the shard sizing panel.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Sizes {
-    /// All data, in GB.
+    /// Total data size, in GB.
     pub gb: u32,
-    /// What a node sends or takes in beside its work, in MB a second.
+    /// A node's spare transfer bandwidth, in MB per second.
     pub mb_s: u32,
-    /// What a shard costs its node, however little is in it, in MB of memory.
+    /// Memory overhead per shard, in MB.
     pub overhead_mb: u32,
 }
 
@@ -161,7 +160,7 @@ impl Default for PlacementConfig {
 }
 
 impl PlacementConfig {
-    /// The keys that are made by rule; own keys that are not here are stood in for by posts.
+    /// Returns the dataset to generate. Posts are the fallback for imported keys that are unavailable.
     pub fn dataset(&self) -> Dataset {
         let kind = match self.source {
             Source::Made(kind) => kind,
@@ -170,7 +169,7 @@ impl PlacementConfig {
         Dataset { kind, n: self.n_keys, seed: self.seed }
     }
 
-    /// How requests are spread.
+    /// Returns the access distribution.
     pub fn access(&self) -> Access {
         match self.access {
             AccessKind::Uniform => Access::Uniform,
@@ -179,18 +178,19 @@ impl PlacementConfig {
         }
     }
 
-    /// The nodes with their weights.
+    /// Returns the nodes with their weights.
     pub fn nodes(&self) -> Nodes {
         let weight = |at: u8| self.weights.get(usize::from(at)).copied().unwrap_or(1);
         Nodes::new(&(0..self.n_nodes).map(weight).collect::<Vec<u16>>())
     }
 
-    /// Which names are salted; none for none.
+    /// Returns the salting configuration, or `None` if salting is off.
     pub fn salting(&self) -> Option<Salting> {
         (self.n_hot > 0).then_some(Salting { n_hot: self.n_hot, m: self.salts, side: self.side })
     }
 
-    /// What the shards depend on: all but the nodes, and what is only shown or reckoned beside them.
+    /// Returns the placement job's cache key: the configuration with every setting that does not affect the shards
+    /// reset.
     pub fn placing(&self) -> PlacementConfig {
         PlacementConfig {
             n_nodes: 1,
@@ -280,7 +280,7 @@ impl Config for PlacementConfig {
     keeps_trace!(trace);
 }
 
-/// An exponent of Zipf's law, as it is typed.
+/// Formats a Zipf exponent as it appears in URLs and on the slider.
 pub fn show_zipf(hundredths: &u16) -> String {
     format!("{}.{:02}", hundredths / 100, hundredths % 100)
 }
@@ -292,7 +292,7 @@ fn parse_zipf(text: &str) -> Result<u16, String> {
     u16::try_from(hundredths).ok().filter(|it| *it <= ZIPF_MAX).ok_or_else(wrong)
 }
 
-/// Reads the weights of the first nodes; those of 1 at the end go without saying.
+/// Parses the weights of the first nodes, dropping trailing ones that equal 1.
 fn parse_weights(text: &str) -> Result<Vec<u16>, String> {
     let weights: Result<Vec<u16>, String> =
         text.split([' ', ',']).filter(|part| !part.is_empty()).map(parse_weight).collect();
@@ -313,7 +313,7 @@ fn parse_weight(text: &str) -> Result<u16, String> {
     Ok(weight as u16)
 }
 
-/// Weights as they are typed.
+/// Formats weights as they appear in URLs and the text field.
 pub fn show_weights(weights: &[u16]) -> String {
     weights.iter().map(u16::to_string).collect::<Vec<_>>().join(" ")
 }
@@ -329,7 +329,7 @@ fn parse_own(text: &str) -> Result<String, String> {
     }
 }
 
-/// The name of own keys is a fingerprint: seven letters and digits.
+/// Parses the fingerprint of imported keys: seven lower-case letters and digits.
 fn parse_own_name(text: &str) -> Result<String, String> {
     let is_name = text.len() == 7 && text.bytes().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit());
     let wrong = || format!("expected the fingerprint of a list of keys, such as k3x9h2a, not `{}`", shortened(text));

@@ -1,4 +1,4 @@
-//! The strategies one below the other, on the same keys: what stands behind a name below the picture.
+//! The tab that compares all five strategies on the same keys.
 
 use yew::prelude::*;
 
@@ -11,7 +11,7 @@ use super::view_model::Layout;
 use crate::lab_kit::layout::Frame;
 use crate::ui::widgets::{changing, hint};
 
-/// The strategies. A phone has room for one measure, a frame in another page for all three.
+/// Renders the comparison. A phone shows one measure at a time; an iframe shows all three.
 pub fn strategies(of: &PlacementVisit) -> Html {
     let PlacementVisit { shown, frame: Frame { room, .. }, measure: (measure, _), .. } = of;
     let (run, is_phone) = (&shown.run, room.is_narrow && !room.is_low);
@@ -37,7 +37,7 @@ pub fn strategies(of: &PlacementVisit) -> Html {
     }
 }
 
-/// What stands in the columns of the picture; on a narrow page also in the lanes.
+/// Renders the buttons that select the measure for the main visualisation, and on a phone also for the lanes.
 fn measure_choice(PlacementVisit { measure: (now, setter), .. }: &PlacementVisit) -> Html {
     let one = |which: Measure| {
         let setter = setter.clone();

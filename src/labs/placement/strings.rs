@@ -1,4 +1,4 @@
-//! The lab's labels and sentences.
+//! The lab's UI strings and text report.
 
 use faultline_model::ids::Endpoint;
 use faultline_model::placement::dataset::DataKind;
@@ -76,7 +76,7 @@ pub const NO_OWN: &str =
 
 pub const SEED: &str = "Seed";
 
-/// A strategy’s name.
+/// Returns a strategy's display name.
 pub fn strategy(strategy: Strategy) -> &'static str {
     match strategy {
         Strategy::RangeFixed => "Key range, fixed",
@@ -87,7 +87,7 @@ pub fn strategy(strategy: Strategy) -> &'static str {
     }
 }
 
-/// What a strategy does, in a few words.
+/// Returns a short description of a strategy.
 pub fn gist(strategy: Strategy) -> &'static str {
     match strategy {
         Strategy::RangeFixed => "equal steps over all possible keys",
@@ -98,7 +98,7 @@ pub fn gist(strategy: Strategy) -> &'static str {
     }
 }
 
-/// What a measure is called.
+/// Returns a measure's display name.
 pub fn measure(measure: Measure) -> &'static str {
     match measure {
         Measure::Data => "Data",
@@ -107,7 +107,7 @@ pub fn measure(measure: Measure) -> &'static str {
     }
 }
 
-/// Several measures together: `Data, reads and writes`.
+/// Formats a list of measures: `Data, reads and writes`.
 pub fn measures(all: &[Measure]) -> String {
     let names: Vec<String> = all.iter().map(|which| measure(*which).to_lowercase()).collect();
     let listed = match names.as_slice() {
@@ -118,7 +118,7 @@ pub fn measures(all: &[Measure]) -> String {
     first.to_uppercase() + rest
 }
 
-/// What comes to the servers of a measure, in a few words: more work for all, too much for one, or about the same.
+/// Summarises a measure's distribution: amplified on all servers, skewed towards one, or about even.
 pub fn share_said(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure, hot: Option<usize>) -> String {
     let factor = |thousandths: u32| {
         let tenths = (thousandths + 50) / 100;
@@ -134,7 +134,7 @@ pub fn share_said(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measur
     }
 }
 
-/// What keys are of.
+/// Returns the label of a key source.
 pub fn source(source: Source) -> &'static str {
     match source {
         Source::Made(DataKind::Posts) => "posts: user and time",
@@ -156,7 +156,7 @@ fn things(run: &PlacementRun, config: &PlacementConfig) -> &'static str {
     }
 }
 
-/// How requests are spread.
+/// Returns the label of an access distribution.
 pub fn access(access: AccessKind) -> &'static str {
     match access {
         AccessKind::Uniform => "all keys equally often",
@@ -165,7 +165,7 @@ pub fn access(access: AccessKind) -> &'static str {
     }
 }
 
-/// `1 node`, `2 nodes`.
+/// Formats a count with its noun: `1 node`, `2 nodes`.
 pub fn counted(n: u64, noun: &str) -> String {
     match n {
         1 => format!("1 {noun}"),
@@ -173,19 +173,19 @@ pub fn counted(n: u64, noun: &str) -> String {
     }
 }
 
-/// Thousandths as a multiple: `4.31 ×`.
+/// Formats thousandths as a multiple: `4.31 ×`.
 pub fn times(thousandths: u32) -> String {
     let hundredths = (u64::from(thousandths) + 5) / 10;
     format!("{}.{:02}\u{a0}×", hundredths / 100, hundredths % 100)
 }
 
-/// The line above which a server has too much to do.
+/// Label of the fair-share line.
 pub const FAIR_SHARE: &str = "A fair share";
 pub const FAIR_SHARE_LINES: [&str; 2] = ["A fair", "share"];
-/// What is the celebrity's, in a picture.
+/// Legend entry for the celebrity's requests.
 pub const FOR_CLEO: &str = "for Cleo";
 
-/// What a circle is, if there are so many.
+/// Returns the legend entry for one of `n` circles.
 pub fn one_of(n: u32, of: Measure) -> String {
     match of {
         Measure::Data => format!("1/{n} of the data"),
@@ -193,7 +193,7 @@ pub fn one_of(n: u32, of: Measure) -> String {
     }
 }
 
-/// What Ana says at a server that has too much to do, perhaps because of a celebrity.
+/// Returns Ana's speech bubble at an overloaded server.
 pub fn too_much(server: &str, of: Measure, is_hers: bool) -> [String; 2] {
     match (of, is_hers) {
         (Measure::Data, _) => [format!("{server} has the most,"), "and is full first".to_owned()],
@@ -202,12 +202,12 @@ pub fn too_much(server: &str, of: Measure, is_hers: bool) -> [String; 2] {
     }
 }
 
-/// What Ana says of a key that was split into so many.
+/// Returns Ana's speech bubble for reading a name that is salted into `n` sub-keys.
 pub fn fetches(n: u16) -> [String; 2] {
     ["For one read, I must".to_owned(), format!("fetch all {n} parts")]
 }
 
-/// What Ana says of reading the next keys, if so many servers have them.
+/// Returns Ana's speech bubble for a next-n scan that queries `n_servers`.
 pub fn asks_for_next(n_servers: usize) -> [String; 2] {
     let rest = format!("for {N_NEXT} in a row");
     match n_servers {
@@ -216,20 +216,20 @@ pub fn asks_for_next(n_servers: usize) -> [String; 2] {
     }
 }
 
-/// The queues in a sentence, from how many thousandths of its fair share each server has.
+/// Returns the main visualisation's accessible description, from each server's load in thousandths of its fair share.
 pub fn crowd(of: Measure, thousandths: &[u32]) -> String {
     let one = |(node, share): (usize, &u32)| format!("{} {}", called(Endpoint::Replica(node as u8)), times(*share));
     let all: Vec<String> = thousandths.iter().enumerate().map(one).collect();
     format!("{} compared with a fair share: {}.", measure(of), all.join(", "))
 }
 
-/// A part of a whole in percent, with one decimal.
+/// Formats `part / whole` as a percentage with one decimal.
 pub fn percent(part: u64, whole: u64) -> String {
     let tenths = (u128::from(part) * 2_000 / u128::from(whole.max(1))).div_ceil(2);
     format!("{}.{}\u{a0}%", tenths / 10, tenths % 10)
 }
 
-/// The head of the marks.
+/// Returns the heading of the key marks.
 pub fn keys_in_order(run: &PlacementRun) -> String {
     let (n_drawn, n) = (run.placed.drawn.len(), run.placed.n_keys);
     match n_drawn == n {
@@ -238,21 +238,21 @@ pub fn keys_in_order(run: &PlacementRun) -> String {
     }
 }
 
-/// The busiest node of a measure, by its own fair share: which, and how many times that share it carries.
+/// Returns the busiest node relative to its fair share, and its load in thousandths of that share.
 pub fn most(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> (usize, u32) {
     let shares = run.shares(outcome, measure);
     let node = busiest_of(&shares, &run.fair);
     (node, run.times_fair(shares[node], node))
 }
 
-/// Whether all nodes carry the same multiple of their share.
+/// Returns whether all nodes have the same multiple of their fair share.
 fn is_alike(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> bool {
     let shares = run.shares(outcome, measure);
     let times = |node: usize| run.times_fair(shares[node], node);
     shares.len() > 1 && (1..shares.len()).all(|node| times(node) == times(0))
 }
 
-/// What stands over a column of bars.
+/// Returns the label above a column of bars.
 pub fn busiest(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) -> String {
     let (node, share) = most(run, outcome, measure);
     match is_alike(run, outcome, measure) {
@@ -261,7 +261,7 @@ pub fn busiest(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure) 
     }
 }
 
-/// A strategy's loads, in a sentence.
+/// Summarises a strategy's loads in a sentence.
 pub fn outcome_sentence(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
     let part = |which: Measure| {
         let measure_name = measure(which).to_lowercase();
@@ -271,10 +271,10 @@ pub fn outcome_sentence(run: &PlacementRun, outcome: &StrategyOutcome) -> String
     format!("{}: {}", strategy(outcome.strategy), parts.join("; "))
 }
 
-/// Below this many requests in a hundred a key is one of many.
+/// Percentage of requests from which a key is reported as hot.
 const HOT_PERCENT: u64 = 1;
 
-/// The key and the shard with most requests under the strategy that is looked at.
+/// Describes the shard and the key with the most requests under a strategy.
 pub fn hottest(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
     let shards = &run.placed.loads[outcome.strategy as usize].shards;
     let requests = |at: usize| shards[at].reads + shards[at].writes;
@@ -292,7 +292,7 @@ pub fn hottest(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
     }
 }
 
-/// The fullest shard of a strategy, and how much is in it.
+/// Describes a strategy's largest shard.
 pub fn fullest_shard(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
     let shards = &run.placed.loads[outcome.strategy as usize].shards;
     let fuller = |best: usize, at: usize| if shards[at].bytes > shards[best].bytes { at } else { best };
@@ -306,7 +306,7 @@ pub fn fullest_shard(run: &PlacementRun, outcome: &StrategyOutcome) -> String {
     )
 }
 
-/// A node, with its weight where nodes differ.
+/// Returns a node's label, with its weight if weights differ.
 pub fn node(run: &PlacementRun, at: usize) -> String {
     let weights = run.nodes.weights();
     match weights.iter().all(|weight| *weight == weights[0]) {
@@ -315,7 +315,7 @@ pub fn node(run: &PlacementRun, at: usize) -> String {
     }
 }
 
-/// A node's row in the table of a strategy.
+/// Returns a node's cells in the table of a strategy.
 pub fn node_cells(run: &PlacementRun, outcome: &StrategyOutcome, at: usize) -> Vec<String> {
     let load = &outcome.nodes[at];
     let cell = |measure: Measure| {
@@ -327,13 +327,13 @@ pub fn node_cells(run: &PlacementRun, outcome: &StrategyOutcome, at: usize) -> V
     cells
 }
 
-/// How many nodes each kind of request asks.
+/// Returns the number of nodes queried and the label, for each kind of request.
 pub fn asks(run: &PlacementRun, outcome: &StrategyOutcome) -> Vec<(String, &'static str)> {
     let line = |asked: Asked| (run.n_asked(outcome, asked).to_string(), asked_short(run, asked));
     Asked::ALL.map(line).into()
 }
 
-/// A request, in two or three words.
+/// Returns the short label of a kind of request.
 fn asked_short(run: &PlacementRun, asked: Asked) -> &'static str {
     match (asked, run.placed.kind) {
         (Asked::Point, _) => "a key",
@@ -346,7 +346,7 @@ fn asked_short(run: &PlacementRun, asked: Asked) -> &'static str {
     }
 }
 
-/// A request, as the name of a column and in sentences.
+/// Returns the label of a kind of request, for column headings and sentences.
 pub fn asked(run: &PlacementRun, asked: Asked) -> &'static str {
     match (asked, run.placed.kind) {
         (Asked::Point, _) => "One key",
@@ -359,7 +359,7 @@ pub fn asked(run: &PlacementRun, asked: Asked) -> &'static str {
     }
 }
 
-/// What a request touches: the nodes that it asks, and the rest.
+/// Returns a fan-out cell: the nodes queried, and then the shards and keys read.
 pub fn touched(run: &PlacementRun, outcome: &StrategyOutcome, asked: Asked) -> (String, String) {
     let touched = run.touched(outcome, asked);
     let shards = counted(u64::from(touched.asked.end - touched.asked.start), "shard");
@@ -367,7 +367,7 @@ pub fn touched(run: &PlacementRun, outcome: &StrategyOutcome, asked: Asked) -> (
     (nodes, format!("{shards}, {} read", counted(touched.n_read(), "key")))
 }
 
-/// From where requests start, and how much they find.
+/// Describes the three example requests.
 pub fn touch_sentence(run: &PlacementRun) -> String {
     let found = run.touched(&run.outcomes[0], Asked::Group).n_returned;
     let request = asked(run, Asked::Group).to_lowercase();
@@ -378,7 +378,7 @@ pub fn touch_sentence(run: &PlacementRun) -> String {
     )
 }
 
-/// What a request touches under a strategy, as a line of the report.
+/// Returns the report's line for a request's fan-out under a strategy.
 fn touched_line(run: &PlacementRun, outcome: &StrategyOutcome, which: Asked) -> String {
     let touched = run.touched(outcome, which);
     format!(
@@ -392,7 +392,7 @@ fn touched_line(run: &PlacementRun, outcome: &StrategyOutcome, which: Asked) -> 
     )
 }
 
-/// The shards and nodes, with the weights where nodes differ.
+/// Describes the shards and nodes, with the weights if they differ.
 fn on_nodes(run: &PlacementRun) -> String {
     let (n_shards, weights) = (run.placed.placer.n_shards(), run.nodes.weights());
     let mut text = format!("{} on {}", counted(n_shards.into(), "shard"), counted(weights.len() as u64, "server"));
@@ -402,7 +402,7 @@ fn on_nodes(run: &PlacementRun) -> String {
     text
 }
 
-/// The outcome as lines of text, fit for a document; also what evidence is held against.
+/// Returns the outcome as a plain-text report. Tests also check cards' evidence against it.
 pub fn report(config: &PlacementConfig, run: &PlacementRun) -> String {
     let n = run.placed.n_keys as u64;
     let spread = match config.access {
@@ -423,18 +423,18 @@ pub fn report(config: &PlacementConfig, run: &PlacementRun) -> String {
         lines.extend(run.outcomes.iter().map(|outcome| touched_line(run, outcome, asked)));
     }
     lines.extend(Routed::all(config).iter().map(routing::line));
-    // Spaces that do not break are for the page; a document and a search want plain ones.
+    // Non-breaking spaces are for the page; documents and text search need plain ones.
     lines.join("\n").replace('\u{a0}', " ")
 }
 
-/// What a link says of keys that stayed where they were opened.
+/// Returns the notice for a URL whose imported keys stayed in another browser.
 pub fn own_elsewhere(name: &str) -> String {
     format!(
         "This link belongs to a list of keys with the fingerprint {name}. The list stayed in the browser where it was opened. Open the same list below to see the same result. Until then, the page shows generated posts."
     )
 }
 
-/// What is salted, and what clients have to know for it.
+/// Describes the salted names and their cost to clients; `None` if nothing is salted.
 pub fn salt_line(run: &PlacementRun, config: &PlacementConfig) -> Option<String> {
     let names: Vec<String> = run.placed.hot.iter().take(3).map(|hot| super::key_import::shown(&hot.name)).collect();
     let n = run.placed.hot.len();
@@ -450,13 +450,13 @@ pub fn salt_line(run: &PlacementRun, config: &PlacementConfig) -> Option<String>
     })
 }
 
-/// How many more reads the servers get by salting. Any strategy shows it that knows where a key is.
+/// Describes the read amplification from salting. It uses the hash strategy, but any except random placement would do.
 fn salted_reads(run: &PlacementRun) -> String {
     let work = times(run.work(run.outcome(Strategy::Hash), Measure::Reads));
     format!(". The servers answer {work} the reads that people send. A fair share is counted from what people send")
 }
 
-/// A strategy’s merits and their price.
+/// Returns a strategy's trade-offs.
 pub fn merits(strategy: Strategy) -> &'static str {
     match strategy {
         Strategy::RangeFixed => {
@@ -477,7 +477,7 @@ pub fn merits(strategy: Strategy) -> &'static str {
     }
 }
 
-/// Where the number of a sub-key stands.
+/// Returns the label of a salt position.
 pub fn side(side: Side) -> &'static str {
     match side {
         Side::Behind => "as a suffix: name#07",
@@ -485,7 +485,7 @@ pub fn side(side: Side) -> &'static str {
     }
 }
 
-/// The busiest node before and after salting.
+/// Formats the busiest node's load before and after salting.
 pub fn before_and_after(
     run: &PlacementRun,
     before: &StrategyOutcome,
@@ -496,32 +496,32 @@ pub fn before_and_after(
     format!("{before} → {after}")
 }
 
-/// A goal of a challenge.
+/// Describes the challenge goal for the key source.
 pub fn goal_source(word: &str) -> String {
     format!("Kind of keys: {word}")
 }
 
-/// A goal of a challenge.
+/// Describes the challenge goal for the access distribution.
 pub fn goal_access(word: &str) -> String {
     format!("Requests: {word}")
 }
 
-/// A goal of a challenge.
+/// Describes the challenge goal for the celebrity's share.
 pub fn goal_percent(percent: &str) -> String {
     format!("The celebrity gets at least {percent}\u{a0}% of all requests")
 }
 
-/// A goal of a challenge.
+/// Describes the challenge goal for the number of nodes.
 pub fn goal_nodes(n: &str) -> String {
     format!("At least {n} servers")
 }
 
-/// A goal of a challenge, with where it stands.
+/// Describes the challenge goal for the number of sub-keys, with the current value.
 pub fn goal_sub_keys(max: &str, n: u32) -> String {
     format!("At most {max} sub-keys in total (now {n})")
 }
 
-/// A goal of a challenge, with where it stands under the strategy that is chosen.
+/// Describes the challenge goal for the maximum load, with the selected strategy's current value.
 pub fn goal_most(which: Measure, limit: u32, now: u32) -> String {
     let measure_name = measure(which).to_lowercase();
     format!(
@@ -531,13 +531,13 @@ pub fn goal_most(which: Measure, limit: u32, now: u32) -> String {
     )
 }
 
-/// A goal of a challenge, with where it stands under the strategy that is chosen.
+/// Describes the challenge goal for fan-out, with the selected strategy's current value.
 pub fn goal_asked(run: &PlacementRun, which: Asked, limit: u32, now: u32) -> String {
     let (request, nodes) = (asked(run, which).to_lowercase(), counted(limit.into(), "server"));
     format!("With the chosen strategy, {request} come from at most {nodes} (now {now})")
 }
 
-/// How many rows of own keys were read, and which could not be used.
+/// Summarises an import: its rows, errors and duplicates.
 pub fn own_rows(read: &ImportedKeys) -> String {
     let bad: Vec<String> = read.bad.iter().take(3).map(|bad| format!("; line {}: {}", bad.line, bad.fault)).collect();
     format!(
@@ -549,7 +549,7 @@ pub fn own_rows(read: &ImportedKeys) -> String {
     )
 }
 
-/// Bytes with three digits or so: `4.17 GB`.
+/// Formats a size to about three significant digits: `4.17 GB`.
 pub fn size(bytes: u64) -> String {
     let (unit, name) = match bytes {
         1_000_000_000_000.. => (1_000_000_000_000, "TB"),
@@ -564,14 +564,14 @@ pub fn size(bytes: u64) -> String {
     }
 }
 
-/// A time without what does not matter in it.
+/// Formats a duration, rounding up to whole seconds from ten seconds on.
 fn span(time: Tick) -> String {
     let second = Tick::SECOND.0;
     let rounded = if time.0 >= 10 * second { time.0.div_ceil(second) * second } else { time.0 };
     Tick(rounded).to_string()
 }
 
-/// A way to choose the number of shards, with how much data there is.
+/// Returns the label of a sizing row: its policy and data size.
 pub fn sizing_name(sizing: &Sizing) -> String {
     let when = if sizing.is_grown { "× 100" } else { "now" };
     match sizing.is_fixed {
@@ -580,7 +580,7 @@ pub fn sizing_name(sizing: &Sizing) -> String {
     }
 }
 
-/// What a number of shards comes to, cell by cell.
+/// Returns the cells of a sizing row.
 pub fn sizing_cells(sizing: &Sizing) -> Vec<String> {
     let sized = &sizing.sized;
     vec![
@@ -605,7 +605,7 @@ fn sizing_line(sizing: &Sizing) -> String {
     )
 }
 
-/// The panel on request routing.
+/// UI strings of the request routing panel.
 pub mod routing {
     use faultline_model::placement::routing::{MOVES_FROM_S, OnWrongNode, Route};
 
@@ -660,7 +660,7 @@ pub mod routing {
         routed.stale().map(|share| format!("{}\u{a0}%", fixed(share * 100.0, 1)))
     }
 
-    /// A row of [`HEAD`].
+    /// Returns a table row's cells for the columns of [`HEAD`].
     pub fn cells(routed: &Routed) -> Vec<String> {
         let (calm, moving) = (routed.calm(), routed.moving());
         vec![
@@ -674,7 +674,7 @@ pub mod routing {
         ]
     }
 
-    /// All three, in a sentence.
+    /// Compares the three routing approaches in a sentence.
     pub fn description(all: &[Routed; 3]) -> String {
         let [any, tier, client] = all;
         format!(
@@ -686,7 +686,7 @@ pub mod routing {
         )
     }
 
-    /// A line of the report.
+    /// Returns the report's line for one routing approach.
     pub fn line(routed: &Routed) -> String {
         let (calm, moving) = (routed.calm(), routed.moving());
         let closed = stale(routed).map(|stale| format!(" (formula {stale})")).unwrap_or_default();

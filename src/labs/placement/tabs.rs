@@ -1,4 +1,4 @@
-//! What is fetched once the picture stands: all that the lab offers below it.
+//! The lab's tabs, which are lazy-loaded after the visualisation.
 
 use yew::prelude::*;
 
@@ -19,14 +19,15 @@ use crate::lab_kit::tabs::{Panels, challenges_drawer, drawer, moving_drawer};
 use crate::platform::jobs::Offer;
 use crate::ui::widgets::once_running;
 
-/// What the drawers are made from.
+/// Input of the lab's tabs.
 #[derive(Clone)]
 pub struct PlacementVisit {
     pub shown: PlacementState,
-    /// What is shown in the picture's columns, and what chooses it.
+    /// The measure shown in the visualisation, and its setter.
     pub measure: (Measure, UseStateSetter<Option<Measure>>),
     pub frame: Frame,
-    /// The placing of the keys. It is offered to workers here, so that the first load has no code for them.
+    /// Handle for running the placement job in Web Workers. It is used here, to keep the worker code out of the lab's
+    /// first chunk.
     pub offer: Offer<Placed>,
 }
 
@@ -44,10 +45,10 @@ static PANELS: Panels<PlacementVisit> = Panels {
     report: |of| strings::report(of.shown.config(), &of.shown.run),
 };
 
-/// All that the lab offers.
+/// Renders the tabs.
 pub fn drawers(of: &PlacementVisit) -> Html {
     let config = of.shown.config();
-    // Own keys are on the page, and would have to be copied for each change.
+    // Imported keys stay on the main thread, since they would have to be copied for every change.
     if config.source != Source::Own {
         of.offer.whole(task(config));
     }

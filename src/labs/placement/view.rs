@@ -1,5 +1,4 @@
-//! The lab's page: what each server has to do under one strategy, the story and the settings beside it, everything else
-//! below.
+//! The lab's page: the server load visualisation, the story and controls beside it, and the tabs below.
 
 use std::rc::Rc;
 
@@ -24,11 +23,11 @@ use crate::ui::widgets::{nothing, once_running};
 const WORK: jobs::Words =
     jobs::Words { doing: strings::WORKING, stopped: strings::STOPPED, stop: strings::STOP, go_on: strings::GO_ON };
 
-/// What the parts of the page share.
+/// State shared by the page's views.
 #[derive(Clone)]
 pub struct PlacementState {
     pub session: Session<PlacementConfig>,
-    /// Of the present settings, or of those before while the work goes on.
+    /// The run of the current settings, or of the previous ones while the job is in progress.
     pub run: Rc<PlacementRun>,
 }
 
@@ -37,7 +36,7 @@ impl PlacementState {
         &self.session.config
     }
 
-    /// The outcome of the strategy that is looked at.
+    /// Returns the selected strategy's outcome.
     pub fn chosen(&self) -> &StrategyOutcome {
         self.run.outcome(self.config().shown)
     }
@@ -45,7 +44,7 @@ impl PlacementState {
 
 later! { static DRAWERS: PlacementVisit = placement_below::placement_drawers(tabs::drawers); }
 
-/// The lab.
+/// The lab's root component.
 #[component]
 pub fn PlacementLab() -> Html {
     let session = use_session::<PlacementConfig>();
@@ -53,7 +52,7 @@ pub fn PlacementLab() -> Html {
     let (frame, drawers) = (use_frame(super::LAB.id), use_later(&DRAWERS));
     let story = use_story(&session);
     let work = use_work(session.config.placing(), || Some(run::placing(&session.config)));
-    // The nodes move at once, also while the shards of other settings are still on their way.
+    // Node changes apply immediately, even while a placement job is still running.
     let run = use_nodes(&session.config, work.output.clone());
     let shown = run.map(|run| PlacementState { session: session.clone(), run });
     let on_end = frame.opening(CHALLENGES_DRAWER);
@@ -88,7 +87,8 @@ pub fn PlacementLab() -> Html {
     frame.view(&session, page)
 }
 
-/// What tells most about the strategy that is looked at. Salting is for the sake of writes.
+/// Returns the more skewed of reads and writes under the selected strategy. With salting it is always writes, which
+/// salting is meant to spread.
 fn telling(shown: &PlacementState) -> Measure {
     let most = |measure| shown.run.shares(shown.chosen(), measure).into_iter().max();
     match shown.config().n_hot == 0 && most(Measure::Reads) > most(Measure::Writes) {
@@ -97,10 +97,10 @@ fn telling(shown: &PlacementState) -> Measure {
     }
 }
 
-/// What comes of the shards on the present nodes.
+/// Maps the placed shards to the current nodes, memoised.
 #[hook]
 fn use_nodes(config: &PlacementConfig, placed: Option<Rc<Placed>>) -> Option<Rc<PlacementRun>> {
-    // A run holds on to its shards, so no others come to stand at the same address meanwhile.
+    // The memoised run keeps its `Placed` alive, so its address cannot be reused and is safe as a key.
     let address = placed.as_ref().map(|placed| Rc::as_ptr(placed) as usize);
     let config = config.clone();
     let key = (address, config.n_nodes, config.weights.clone());

@@ -1,64 +1,63 @@
-//! Where the marks and bars of a strategy stand: pure geometry, no Yew.
+//! View model of the strategy comparison: pure geometry, without Yew.
 //!
-//! A strategy is drawn as *lanes*, one a node. On the left, along the lanes, are keys in their order: a mark says
-//! that the key at that place is on the node of that lane, so that key ranges are stairs and hashes a cloud. On the
-//! right the same lanes carry on as bars: what the node holds, and how often it is read and written, against its fair
-//! share.
+//! A strategy is drawn as one *lane* per node. On the left, keys run along the lanes in sorted order, with a mark in
+//! the lane of each key's node, so key ranges look like stairs and hashes like a cloud. On the right, the lanes
+//! continue as bars of each node's data, reads and writes against its fair share.
 //!
-//! Lengths are in tenths of a unit, loads in thousandths of an equal share.
+//! Lengths are in tenths of an SVG unit, and loads in thousandths of an equal share.
 
-/// How many keys are drawn.
+/// Number of keys displayed.
 pub const CELLS: usize = 200;
-/// Bars are cut off beyond so many equal shares, in thousandths; the words say how long they would be.
+/// Load at which bars are clipped, in thousandths of an equal share. Their labels give the true value.
 pub const SCALE_MAX: u32 = 6_000;
-/// The shortest scale: what is nearly even shall look so.
+/// Minimum axis range, so that nearly even loads look even.
 const SCALE_MIN: u32 = 2_000;
-/// The height of all lanes together: at most six are as high as they can be, more share the room.
+/// Total height of the lanes. Up to six have their maximum height; more share the space.
 const LANES: i32 = 660;
 const LANE_MAX: i32 = 110;
 const LANE_MIN: i32 = 15;
-/// Above the lanes: room for the words over each column.
+/// Space above the lanes for the column labels.
 pub const HEAD: i32 = 150;
-/// Below the lanes.
+/// Space below the lanes.
 const FOOT: i32 = 20;
-/// A lane that is lower has no name of its own.
+/// Minimum lane height for a node label.
 const NAMED_MIN: i32 = 90;
 
-/// Where the columns stand.
+/// Horizontal positions of the columns.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Layout {
     pub width: i32,
-    /// Where the marks begin, and how wide all of them are.
+    /// Start and total width of the key marks.
     pub map: (i32, i32),
-    /// Where the first column of bars begins, how wide each is, and from one to the next.
+    /// Start of the first bar column, the width of each, and the distance between them.
     pub bars: (i32, i32, i32),
-    /// Where it is said how many nodes a request asks; where there is room for it.
+    /// Start of the fan-out labels, if there is space for them.
     pub asks: Option<i32>,
 }
 
 impl Layout {
-    /// All three measures beside each other.
+    /// All three measures side by side.
     pub const WIDE: Layout = Layout { width: 8_800, map: (280, 4_000), bars: (4_480, 880, 1_080), asks: Some(7_750) };
-    /// The same for a page that is as wide as a frame in another page.
+    /// All three measures, at the width of an iframe.
     pub const MIDDLE: Layout = Layout { width: 6_160, map: (240, 2_000), bars: (2_400, 680, 890), asks: Some(5_090) };
     /// One measure at a time.
     pub const NARROW: Layout = Layout { width: 3_600, map: (240, 2_100), bars: (2_500, 1_020, 0), asks: None };
 }
 
-/// What is drawn of a strategy.
+/// Input data for one strategy's lanes.
 #[derive(Debug, Clone, Copy)]
 pub struct Lanes<'a> {
-    /// The node of each key that is drawn, in key order.
+    /// The node of each displayed key, in key order.
     pub cells: &'a [u16],
-    /// What each node has to carry, by its weight, in thousandths of an equal share.
+    /// Each node's fair share by weight, in thousandths of an equal share.
     pub fair: &'a [u32],
-    /// What each node carries of each measure that is drawn, in thousandths of an equal share.
+    /// Per displayed measure, each node's load in thousandths of an equal share.
     pub loads: &'a [&'a [u32]],
-    /// How much a bar can hold; see [`scale`].
+    /// The load of a full-length bar; see [`scale`].
     pub scale: u32,
 }
 
-/// A strategy as it is drawn.
+/// Computed geometry of one strategy's lanes.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LanesVm {
     pub height: i32,
@@ -66,7 +65,7 @@ pub struct LanesVm {
     pub stripes: String,
     /// All marks as one path.
     pub marks: String,
-    /// The nodes that have room for their name: the number, and where it stands.
+    /// Index and y position of each node that has a label.
     pub names: Vec<(usize, i32)>,
     pub columns: Vec<ColumnVm>,
 }
@@ -77,35 +76,35 @@ pub struct ColumnVm {
     pub x: i32,
     /// The bars of all nodes but the busiest, as one path.
     pub bars: String,
-    /// The bar of the busiest node, or of all nodes that carry as much; with an arrow's head where it is cut off.
+    /// The bars of the busiest node and any that tie with it, with an arrowhead if clipped.
     pub busiest: String,
     /// The fair share of each node, as one line.
     pub fair: String,
 }
 
-/// How much the bars of all strategies must hold: the same for all, so that they can be compared.
+/// Returns the axis range for a maximum load. All strategies share it, so that they can be compared.
 pub fn scale(most: u32) -> u32 {
     most.clamp(SCALE_MIN, SCALE_MAX)
 }
 
-/// The node that carries most, measured by its own fair share; the first of several.
+/// Returns the node with the highest load relative to its fair share; the first on a tie.
 pub fn busiest(loads: &[u32], fair: &[u32]) -> usize {
     let ratio = |at: usize| ratio(loads, fair, at);
     (1..loads.len()).fold(0, |best, at| if ratio(at) > ratio(best) { at } else { best })
 }
 
-/// What a node carries as a multiple of its own fair share, in thousandths.
+/// Returns a node's load in thousandths of its fair share.
 pub fn ratio(loads: &[u32], fair: &[u32], node: usize) -> u64 {
     u64::from(loads[node]) * 1_000 / u64::from(fair[node].max(1))
 }
 
-/// How high a lane is.
+/// Returns the height of a lane.
 pub fn lane_height(n_nodes: usize) -> i32 {
     let n = i32::try_from(n_nodes.max(1)).unwrap_or(i32::MAX);
     (LANES / n).clamp(LANE_MIN, LANE_MAX)
 }
 
-/// Lays a strategy out.
+/// Lays out a strategy's lanes.
 pub fn lanes(lanes: &Lanes, layout: &Layout) -> LanesVm {
     let n = lanes.fair.len();
     let lane = lane_height(n);
@@ -124,7 +123,7 @@ pub fn lanes(lanes: &Lanes, layout: &Layout) -> LanesVm {
     }
 }
 
-/// Neighbours on the same node are one mark.
+/// Builds the path of the key marks, merging adjacent keys on the same node.
 fn marks(cells: &[u16], layout: &Layout, lane: i32) -> String {
     let n = cells.len().max(1) as i32;
     let x = |at: usize| layout.map.0 + at as i32 * layout.map.1 / n;
@@ -166,7 +165,7 @@ fn column(lanes: &Lanes, loads: &[u32], layout: &Layout, at: i32) -> ColumnVm {
     ColumnVm { x, bars, busiest: hot, fair }
 }
 
-/// The head of an arrow where a bar is cut off.
+/// Builds the arrowhead of a clipped bar.
 fn arrow(x: i32, middle: i32, half: i32) -> String {
     let (base, tip) = (tenths(x), tenths(x + 60));
     format!("M{base} {}L{tip} {}L{base} {}z", tenths(middle - half), tenths(middle), tenths(middle + half))
@@ -177,7 +176,7 @@ fn rect(x: i32, y: i32, width: i32, height: i32) -> String {
     format!("M{} {}h{width}v{height}h-{width}z", tenths(x), tenths(y))
 }
 
-/// A length as it is written.
+/// Formats a length in tenths as a decimal.
 pub fn tenths(value: i32) -> String {
     let sign = if value < 0 { "-" } else { "" };
     match value.abs() % 10 {
@@ -223,7 +222,7 @@ mod tests {
 
     #[test]
     fn the_busiest_is_the_one_above_its_own_share() {
-        // Twice as strong and carrying a little more is not busy.
+        // A node with a much higher weight and slightly more load is not the busiest.
         assert_eq!(busiest(&[1_400, 1_000, 600], &[2_000, 500, 500]), 1);
         assert_eq!(busiest(&[1_000; 3], &[1_000; 3]), 0);
     }

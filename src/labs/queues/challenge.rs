@@ -1,4 +1,4 @@
-//! Goals that the page marks: answer in time with few servers, however busy they are.
+//! Challenge conditions of the queueing lab: meet a latency target with few servers at high utilisation.
 
 use faultline_model::maths::queueing::median_of_slowest_ppm;
 use faultline_model::tick::Tick;
@@ -8,7 +8,7 @@ use super::settings::QueuesConfig;
 use super::strings;
 use crate::lab_kit::challenges::Condition;
 
-/// Marks one condition; none that this lab does not know.
+/// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, config: &QueuesConfig, run: &QueuesRun) -> Option<Condition> {
     let number: u16 = value.parse().ok()?;
     let limit = Tick(u64::from(number) * Tick::MILLISECOND.0);

@@ -1,8 +1,9 @@
-//! The queues lab: how long requests wait for servers, as a formula says it and as it happens.
+//! Queueing theory lab: how response time and tail latency grow with utilisation, by closed form (M/M/1, M/M/c, M/G/1)
+//! and by simulation. It also covers shared and per-server queues, fan-out and the universal scalability law.
 //!
-//! `settings` are what a link carries. `run` puts it to the model: the simulated requests, what the formulae say, and a
-//! curve over all loads. `words` say what the outcome is, and `challenge` marks goals. The rest is Yew: the `view` with
-//! the picture that plays, and what stands `below` with its `panels`.
+//! `settings` maps the configuration to the query string. `run` simulates the requests, evaluates the closed forms and
+//! samples the latency curve. `strings` holds the UI strings and `challenge` checks goals. The rest is Yew: `view` has
+//! the animated queue, and the lazy-loaded `tabs` show the `panels`.
 
 mod challenge;
 mod panels;
@@ -23,7 +24,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::QUEUES;
 
-/// The lab's code.
+/// The lab's descriptor.
 pub const EXHIBIT: Exhibit = Exhibit {
     lab: LAB,
     keys: &lockable::<_, { n_lockable(QueuesConfig::SETTINGS) }>(QueuesConfig::SETTINGS),
@@ -41,13 +42,13 @@ pub const EXHIBIT: Exhibit = Exhibit {
 
 later! { pub static PICTURE: PictureQuery = queues_picture::queues_still(still); }
 
-/// The picture of a scenario, to look at.
+/// Renders the static visualisation for a query.
 fn still(shown: &PictureQuery) -> Html {
     let config = QueuesConfig::from_query(&shown.query).0;
     view::drawn(&QueuesRun::of(&config), config.at, config.promise, shown.room.is_narrow)
 }
 
-/// What can be hidden: the parts of the page by their class, each with its heading.
+/// Sections that an embed can hide, as (CSS class, heading).
 const PARTS: &[Knob] = &[
     ("beside", strings::BESIDE),
     ("by-load", strings::CURVE),

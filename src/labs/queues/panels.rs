@@ -1,4 +1,4 @@
-//! The charts and tables: each shows the formula beside the simulation where there is one.
+//! Charts and tables of the queueing lab. Each shows the closed form, if there is one, next to the simulation.
 
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::queueing::closed;
@@ -16,9 +16,9 @@ use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{hint, once_running, panel, paragraph, status};
 use crate::viz::chart::{Axis, Chart, Series, chart};
 
-/// In how many places a curve is worked out.
+/// Number of points on a plotted curve.
 const N_POINTS: u32 = 60;
-/// How many times the work of a request the axis of the curve reaches, unless the present load needs more.
+/// Height of the latency axis in multiples of the service time, unless the current load needs more.
 const SERVICES_SHOWN: f64 = 10.0;
 const MS: f64 = 1_000.0;
 
@@ -30,7 +30,8 @@ fn series(name: &str, points: Vec<(f64, f64)>) -> Series {
     Series { name: name.to_owned(), points, band: Vec::new() }
 }
 
-/// The response time over the load: the formula, the simulation with its intervals, and the present load.
+/// Renders mean response time against utilisation: the closed form, the simulation with its confidence intervals, and
+/// the current load.
 pub fn by_load(run: &QueuesRun, curve: Option<&Curve>, is_narrow: bool) -> Html {
     let exact = |busy_percent: u16| {
         let mean = closed(&Setup { busy_percent, ..run.setup }).ok()?.mean_us() / MS;
@@ -59,7 +60,7 @@ pub fn by_load(run: &QueuesRun, curve: Option<&Curve>, is_narrow: bool) -> Html 
     html! { <section class="by-load" aria-label={strings::CURVE}>{ chart(&drawn) }</section> }
 }
 
-/// How long how many take.
+/// Renders the distribution of response times, as percentiles and as a tail plot.
 pub fn times(config: &QueuesConfig, run: &QueuesRun, is_narrow: bool) -> Html {
     let (times, closed) = (&run.outcome.times, run.closed.as_ref().ok());
     let line = |(ppm, name): (u32, &'static str)| {
@@ -89,7 +90,7 @@ pub fn times(config: &QueuesConfig, run: &QueuesRun, is_narrow: bool) -> Html {
     panel("times", strings::TIMES, vec![table, chart(&drawn), paragraph(strings::page_said(config, run))])
 }
 
-/// How many requests were there over the whole run.
+/// Renders the number of requests in the system over time.
 pub fn presence(run: &QueuesRun, is_narrow: bool) -> Html {
     let seconds = |time: Tick| time.0 as f64 / Tick::SECOND.0 as f64;
     let points: Vec<(f64, f64)> = run.outcome.moments.iter().map(|(at, n)| (seconds(*at), f64::from(*n))).collect();
@@ -110,7 +111,7 @@ pub fn presence(run: &QueuesRun, is_narrow: bool) -> Html {
     )
 }
 
-/// The same load on the same power, arranged in three ways.
+/// Renders the mean response time of three arrangements with the same load and total capacity.
 pub fn ways(run: &QueuesRun) -> Html {
     let n = run.setup.n_queues * run.setup.n_servers;
     let line =
@@ -123,7 +124,7 @@ pub fn ways(run: &QueuesRun) -> Html {
     )
 }
 
-/// What more machines do that must agree with each other.
+/// Renders the universal scalability law: throughput against the number of machines that must coordinate.
 pub fn machines(session: &Session<QueuesConfig>, is_narrow: bool) -> Html {
     let config = &session.config;
     let work = |talk: Decimal| -> Vec<(f64, f64)> {

@@ -1,4 +1,4 @@
-//! The run of a configuration: the simulated requests, and what the formulae say of them.
+//! Simulates the queueing system and evaluates its closed forms.
 
 use std::rc::Rc;
 
@@ -11,27 +11,26 @@ use faultline_model::tick::Tick;
 use super::settings::QueuesConfig;
 use crate::lab_kit::last_result::Newest;
 
-/// What 99 of 100 requests stay below, in millionths.
+/// The 99th percentile, as a quantile in millionths.
 pub const P99: u32 = 990_000;
-/// The loads at which a curve is sampled, in per cent.
+/// Utilisations at which the latency curve is sampled, in per cent.
 const LOADS: [u16; 12] = [10, 20, 30, 40, 50, 60, 70, 75, 80, 85, 90, 95];
-/// The most requests of a point of the curve.
+/// Maximum number of requests simulated per point of the curve.
 const SAMPLED_MAX: u32 = 100_000;
 
-/// What a configuration comes to.
+/// Result of a queueing run.
 #[derive(Debug, Clone, PartialEq)]
 pub struct QueuesRun {
-    /// What it is the run of.
     pub setup: Setup,
-    /// Requests a second, if they do not follow from the setup.
+    /// Explicit arrival rate in requests per second. `None` derives it from the setup.
     pub per_s: Option<u32>,
     pub outcome: QueueOutcome,
     pub closed: Result<Closed, Unknown>,
-    /// The mean response in microseconds.
+    /// Mean response time in microseconds.
     pub mean: Mean,
 }
 
-/// A run being worked out.
+/// Resumable job that computes a [`QueuesRun`].
 pub struct Working {
     paced: Paced,
     simulation: Simulation,
@@ -58,7 +57,7 @@ impl Job for Working {
     }
 }
 
-/// There are always ten batches, so there is always a mean.
+/// Returns the mean response time. It always exists, because there are always ten batches.
 fn mean_of(outcome: &QueueOutcome) -> Mean {
     mean_response(outcome).unwrap_or(Mean { value: 0.0, half: 0.0, n: 0 })
 }
@@ -68,27 +67,28 @@ thread_local! {
 }
 
 impl QueuesRun {
-    /// All of it at once. The last run is kept: a picture that plays asks for it with every frame.
+    /// Runs the job to completion. The last result is cached because playback requests it on every animation frame.
     pub fn of(config: &QueuesConfig) -> Rc<QueuesRun> {
         NEWEST.with(|newest| newest.of(&config.paced(), |paced| job::run(Working::new(*paced))))
     }
 
-    /// The setup with the rate at which requests come.
+    /// Returns the setup together with its arrival rate.
     pub fn paced(&self) -> Paced {
         Paced { setup: self.setup, per_s: self.per_s }
     }
 
-    /// Whether no queue grows without end.
+    /// Returns whether the system is stable, meaning that no queue grows without bound.
     pub fn settles(&self) -> bool {
         self.paced().settles()
     }
 
-    /// What 99 of 100 requests stayed below.
+    /// Returns the 99th percentile of the response time.
     pub fn p99(&self) -> Tick {
         self.outcome.times.quantile(P99)
     }
 
-    /// The most load in whole per cent at which 99 of 100 requests stay below a time. None without a formula.
+    /// Returns the highest utilisation, in whole per cent, at which the 99th percentile is within `slo`. Returns `None`
+    /// if there is no closed form.
     pub fn load_within(&self, promise: Tick) -> Option<u16> {
         let is_kept = |busy_percent: &u16| {
             let closed = closed(&Setup { busy_percent: *busy_percent, ..self.setup }).ok();
@@ -99,8 +99,8 @@ impl QueuesRun {
     }
 }
 
-/// The same load on the same power: a queue for each server, one queue for all, and one server that is as fast as all
-/// together. The mean response in microseconds where a formula says it.
+/// Returns the closed-form mean response time in microseconds of three arrangements with the same load and total
+/// capacity: a queue per server, one shared queue, and one server as fast as all together.
 pub fn ways(&Paced { setup, per_s }: &Paced) -> [Option<f64>; 3] {
     let n = setup.n_queues * setup.n_servers;
     let like = Setup { slowness: 1, rule: Rule::Random, ..setup };
@@ -113,13 +113,13 @@ pub fn ways(&Paced { setup, per_s }: &Paced) -> [Option<f64>; 3] {
     ways.map(|setup| closed_paced(&Paced { setup, per_s }).ok().map(|closed| closed.mean_us()))
 }
 
-/// The mean response at several loads, each with its interval.
+/// Mean response time, with its confidence interval, at several utilisations.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Curve {
     pub points: Vec<(u16, Mean)>,
 }
 
-/// A curve being sampled.
+/// Resumable job that samples a [`LatencyCurve`].
 pub struct Sampling {
     setup: Setup,
     present: Option<Simulation>,
@@ -128,7 +128,7 @@ pub struct Sampling {
 }
 
 impl Sampling {
-    /// All loads of a setup, whatever its own is.
+    /// Creates the job. It ignores the setup's own utilisation.
     pub fn new(setup: Setup) -> Sampling {
         let setup = Setup { n_requests: setup.n_requests.min(SAMPLED_MAX), ..setup };
         Sampling { setup, present: None, found: Vec::new(), n_done: 0 }
@@ -145,7 +145,7 @@ impl Job for Sampling {
         let setup = Setup { busy_percent, ..self.setup };
         let simulation = self.present.get_or_insert_with(|| Simulation::new(&setup));
         if let Some(outcome) = simulation.advance(units) {
-            // What grows without end has no mean.
+            // An unstable system has no mean.
             self.found.extend(setup.settles().then(|| (busy_percent, mean_of(&outcome))));
             (self.present, self.n_done) = (None, self.n_done + 1);
         }
@@ -174,7 +174,7 @@ mod tests {
 
     #[test]
     fn a_promise_holds_up_to_the_load_at_which_its_percentile_is_reached() {
-        // One server: 99 of 100 take at most ln 100 · S/(1 − ρ), so a second allows 1 − 0.46 of the time.
+        // For M/M/1, p99 = ln 100 · S/(1 − ρ), so a limit of one second allows ρ up to 1 − 0.46.
         let run = QueuesRun::of(&QueuesConfig::default());
         assert_eq!(run.load_within(Tick::SECOND), Some(53));
         assert_eq!(run.load_within(Tick::MILLISECOND), Some(0));

@@ -1,4 +1,4 @@
-//! What a run of the lab depends on, a row a setting.
+//! Settings of the queueing lab and their query-string encoding.
 
 use faultline_model::decimal::Decimal;
 use faultline_model::queueing::{Paced, Rule, SERVERS_MAX, Setup, Work};
@@ -12,21 +12,21 @@ use crate::lab_kit::setting::{Choice, Config, Percent, Place, Seed, Setting, Spa
 use crate::platform::query::Fields;
 use crate::platform::query_values::{Choices, ours};
 
-/// How requests queue for several servers.
+/// How requests are queued for multiple servers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Line {
-    /// All in one queue, from which each server takes.
+    /// One queue shared by all servers.
     One,
-    /// A queue for each server, chosen by turns.
+    /// A queue per server, chosen by round robin.
     Turns,
-    /// The same, chosen by chance.
+    /// A queue per server, chosen at random.
     Chance,
 }
 
 const LINES: Choices<Line> = &[("one", Line::One), ("turns", Line::Turns), ("chance", Line::Chance)];
 const WORKS: Choices<Work> = &[("even", Work::Even), ("random", Work::Random), ("uneven", Work::Uneven)];
 
-/// The stops of the sliders.
+/// Slider stops.
 const BUSY: &[u32] = &[
     5, 10, 15, 20, 25, 30, 35, 40, 45, 50, 55, 60, 65, 70, 75, 80, 85, 90, 92, 94, 95, 96, 97, 98, 99, 100, 105, 110,
     115, 120,
@@ -36,35 +36,36 @@ const REQUESTS: &[u32] = &[10_000, 20_000, 50_000, 100_000, 200_000, 500_000, 1_
 const CALLS: &[u32] = &[1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000];
 const SLOWNESS: &[u32] = &[1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 const BUSY_DEFAULT: u16 = 80;
-/// The latest moment that a link can name. A picture ends earlier where its run does.
+/// Latest playhead position that a URL may specify. Playback ends earlier if the run does.
 const AT_MAX: Tick = Tick(1_000 * Tick::SECOND.0);
 
-/// The lab's configuration.
 #[derive(Debug, Clone, PartialEq)]
 pub struct QueuesConfig {
-    /// In per cent of what all servers can do together, unless it follows from `per_s`.
+    /// Utilisation in per cent. Ignored if `per_s` is set.
     pub busy: u16,
-    /// Requests a second, if somebody has brought her own.
+    /// Arrival rate in requests per second, if the user entered one.
     pub per_s: Option<u32>,
     pub n: u16,
     pub line: Line,
+    /// Distribution of service times.
     pub work: Work,
-    /// What a request needs on average.
+    /// Mean service time of a request.
     pub service: Tick,
-    /// How many times as long one of the servers needs.
+    /// Service-time multiplier of the one slow server.
     pub slowness: u16,
-    /// What 99 of 100 requests are promised.
+    /// Latency objective (SLO) for the 99th percentile.
     pub promise: Tick,
-    /// How many requests a page needs.
+    /// Fan-out: the number of requests that a page needs.
     pub calls: u16,
-    /// The share of the work that one machine does at a time, and what each pair costs to agree, in per cent.
+    /// Contention in the universal scalability law: the serial share of the work, in per cent.
     pub serial: Decimal,
+    /// Coherency cost per pair of machines in the same law, in per cent.
     pub talk: Decimal,
     pub n_requests: u32,
     pub seed: u64,
-    /// The moment that is drawn, after counting began. No run depends on it.
+    /// Playhead position, measured from the end of the warm-up. It does not affect the run.
     pub at: Tick,
-    /// The fingerprint of the trace that whoever shared the link saw.
+    /// Fingerprint of the run at the time its URL was shared.
     pub trace: Option<String>,
 }
 
@@ -91,7 +92,7 @@ impl Default for QueuesConfig {
 }
 
 impl QueuesConfig {
-    /// The same for the model.
+    /// Returns the model's setup.
     pub fn setup(&self) -> Setup {
         let (n_queues, n_servers) = if self.line == Line::One { (1, self.n) } else { (self.n, 1) };
         Setup {
@@ -108,7 +109,7 @@ impl QueuesConfig {
         }
     }
 
-    /// The same with the rate at which requests come.
+    /// Returns the model's setup together with the arrival rate.
     pub fn paced(&self) -> Paced {
         Paced { setup: self.setup(), per_s: self.per_s }
     }

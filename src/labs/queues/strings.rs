@@ -1,4 +1,4 @@
-//! The lab's labels and sentences.
+//! UI strings and text report of the queueing lab.
 
 use faultline_model::maths::confidence::Mean;
 use faultline_model::maths::estimates::slowest_of;
@@ -80,13 +80,13 @@ pub fn work(work: Work) -> &'static str {
     }
 }
 
-/// A time in microseconds, as people say it: nobody needs a tenth of 200 ms.
+/// Formats a time given in microseconds, rounded to 0.1 ms below 100 ms and to 1 ms above.
 pub fn time(us: f64) -> String {
     let unit = if us < 100_000.0 { 100 } else { 1_000 };
     Tick((us / unit as f64 + 0.5) as u64 * unit).to_string()
 }
 
-/// The same in milliseconds with four digits, for reports.
+/// Formats a time given in microseconds as milliseconds with four significant digits, for reports.
 fn ms(us: f64) -> String {
     format!("{} ms", significant(us / 1_000.0))
 }
@@ -103,9 +103,9 @@ fn percent(share: f64) -> String {
     format!("{} %", fixed(share * 100.0, 1))
 }
 
-// --- The picture
+// --- The visualisation
 
-/// What Ana says, in two lines.
+/// Returns the two lines of Ana's speech bubble.
 pub fn ana(run: &QueuesRun) -> (String, &'static str) {
     match run.settles() {
         true => (time(run.mean.value), "on average"),
@@ -113,7 +113,7 @@ pub fn ana(run: &QueuesRun) -> (String, &'static str) {
     }
 }
 
-/// What a run comes to: a figure, and the rest of the sentence.
+/// Summarises a run as a headline figure and a follow-up sentence.
 pub fn outcome(run: &QueuesRun) -> [String; 2] {
     if !run.settles() {
         return ["The queue grows without end.".to_owned(), "A server gets more than it can do.".to_owned()];
@@ -128,14 +128,15 @@ pub fn curve_said(run: &QueuesRun) -> String {
     format!("{CURVE}. At {} % busy: {}", busy(run), outcome(run)[0])
 }
 
-/// How busy the servers are, in per cent. Somebody's own numbers seldom come to a whole one.
+/// Formats the utilisation in per cent. It keeps one decimal, because the user's own figures rarely give a whole
+/// number.
 fn busy(run: &QueuesRun) -> String {
     fixed(run.paced().busy_permille() as f64 / 10.0, 1).trim_end_matches(".0").to_owned()
 }
 
 // --- Panels
 
-/// The percentiles that are listed: in millionths, and by name.
+/// The listed percentiles, as (quantile in millionths, label).
 pub const PERCENTILES: [(u32, &str); 4] =
     [(500_000, "50 of 100"), (950_000, "95 of 100"), (P99, "99 of 100"), (999_000, "999 of 1,000")];
 
@@ -143,7 +144,7 @@ pub fn within(time: Tick) -> String {
     format!("within {}", tick_ms(time))
 }
 
-/// Whose mean it is, with how sure it is.
+/// Formats the confidence interval of a mean.
 fn interval(mean: Mean) -> String {
     format!("{} to {}", ms((mean.value - mean.half).max(0.0)), ms(mean.value + mean.half))
 }
@@ -163,7 +164,7 @@ pub fn no_formula() -> String {
     "no formula".to_owned()
 }
 
-/// What so many machines do that must agree.
+/// Describes throughput under the universal scalability law, and the number of machines that maximises it.
 pub fn machines_said(config: &QueuesConfig) -> String {
     let QueuesConfig { serial, talk, .. } = *config;
     let work = |n: u16| fixed(scaled(n.into(), serial, talk), 2);
@@ -178,7 +179,7 @@ pub fn machines_said(config: &QueuesConfig) -> String {
     }
 }
 
-/// What the calls of a page come to.
+/// Describes the tail-latency amplification of a page that fans out to several requests.
 pub fn page_said(config: &QueuesConfig, run: &QueuesRun) -> String {
     let calls = u32::from(config.calls);
     let hit = slowest_of(Chance::from_up(0.01), calls);
@@ -191,13 +192,13 @@ pub fn page_said(config: &QueuesConfig, run: &QueuesRun) -> String {
     )
 }
 
-// --- Promises
+// --- Guarantees
 
 pub const AGREES: &str = "The simulation agrees with the formula";
 pub const IN_TIME: &str = "99 of 100 requests are answered in time";
 pub const SETTLES: &str = "The queue settles";
 
-/// What is promised of a run, and whether it holds.
+/// Returns a verdict for each guarantee.
 pub fn verdicts(config: &QueuesConfig, run: &QueuesRun) -> Vec<VerdictLine> {
     let line =
         |name: &str, standing, sentence| VerdictLine { name: name.to_owned(), standing, sentence, show_at: None };
@@ -237,7 +238,8 @@ fn in_time_sentence(config: &QueuesConfig, run: &QueuesRun) -> String {
     }
 }
 
-/// How formula and simulation stand to each other. Of 100 seeds some five lie just outside of the interval.
+/// Compares the closed form with the simulation. It tolerates twice the confidence interval, because about 5 % of seeds
+/// fall just outside it.
 fn agreement(run: &QueuesRun) -> (Standing, String) {
     let Mean { value, half, .. } = run.mean;
     let closed = match &run.closed {
@@ -261,7 +263,7 @@ fn agreement(run: &QueuesRun) -> (Standing, String) {
 
 // --- Report
 
-/// The outcome in sentences.
+/// Formats the outcome as plain text.
 pub fn report(config: &QueuesConfig, run: &QueuesRun) -> String {
     let mut lines = vec![setup_line(run)];
     lines.extend(simulated_lines(run));
@@ -331,7 +333,7 @@ fn formula_lines(run: &QueuesRun) -> Vec<String> {
     lines
 }
 
-// --- Goals of challenges
+// --- Challenge conditions
 
 pub fn goal_busy(percent: u16) -> String {
     format!("at least {percent} % busy")

@@ -1,4 +1,4 @@
-//! What is fetched once the picture stands: the promises, and all that the lab offers below it.
+//! Lazy-loaded chunk of the queueing lab: the verdicts and the tabs below the visualisation.
 
 use yew::prelude::*;
 
@@ -13,10 +13,10 @@ use crate::lab_kit::setting::Config;
 use crate::lab_kit::tabs::{Panels, SETTINGS_DRAWER, challenges_drawer, drawer};
 use crate::viz::verdicts::folded_verdicts;
 
-/// What it is made from.
+/// Props of the lazy-loaded views.
 pub type QueuesVisit = QueueVisit<QueuesConfig, QueuesRun>;
 
-/// What is promised of the run, in a line that unfolds.
+/// Renders the collapsible verdict summary.
 pub fn promises(of: &QueuesVisit) -> Html {
     folded_verdicts(&strings::verdicts(&of.session.config, &of.run), &of.playhead)
 }
@@ -40,7 +40,6 @@ static PANELS: Panels<QueuesVisit> = Panels {
     report: |of| strings::report(&of.session.config, &of.run),
 };
 
-/// All that the lab offers.
 pub fn drawers(of: &QueuesVisit) -> Html {
     of.frame
         .drawers(of, &PANELS, &of.stamp(), |of| of.session.config.to_signed_query(&of.run.outcome.fingerprint_text()))

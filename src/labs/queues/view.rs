@@ -1,4 +1,5 @@
-//! The lab's page: the queue as it moves, the curve over all loads below it, the story and the controls beside.
+//! Page component of the queueing lab: the animated queue with the latency curve below it, and the story and controls
+//! beside it.
 
 use std::rc::Rc;
 
@@ -24,7 +25,7 @@ const WORK: jobs::Words =
 later! { static PROMISES: QueuesVisit = queues_below::queues_promises(tabs::promises); }
 later! { static DRAWERS: QueuesVisit = queues_below::queues_drawers(tabs::drawers); }
 
-/// The lab.
+/// The lab's root component.
 #[component]
 pub fn QueuesLab() -> Html {
     let stage = use_stage([strings::STAGE, strings::BESIDE], &PROMISES, &DRAWERS);
@@ -55,7 +56,7 @@ pub fn QueuesLab() -> Html {
     })
 }
 
-/// The picture of a run at a moment.
+/// Renders the queues at time `at`.
 pub fn drawn(run: &QueuesRun, at: Tick, promise: Tick, is_narrow: bool) -> Html {
     let is_good = run.settles() && run.p99() <= promise;
     queue(&Queue {

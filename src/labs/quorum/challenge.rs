@@ -1,4 +1,4 @@
-//! What the conditions of the lab's challenges mean.
+//! Challenge conditions of the quorum lab.
 
 use faultline_model::checks::Property;
 use faultline_model::decimal::Decimal;
@@ -11,16 +11,16 @@ use crate::lab_kit::challenges::Condition;
 use crate::lab_kit::sim::Experiment;
 use crate::lab_kit::sim::counterexample::goal;
 
-/// What a condition is held against.
+/// The state that a condition is checked against.
 pub struct State<'a> {
     pub config: &'a QuorumConfig,
     pub exact: &'a Exact,
     pub experiment: &'a Experiment,
-    /// Once all trials are drawn.
+    /// `None` until all trials have been sampled.
     pub sampled: Option<&'a Evaluated>,
 }
 
-/// Marks one condition; none that this lab does not know.
+/// Evaluates one condition, or returns `None` if it is unknown.
 pub fn condition(name: &str, value: &str, state: &State) -> Option<Condition> {
     let State { config, exact, experiment, sampled } = *state;
     let count = || value.parse::<u8>().ok();
@@ -50,7 +50,7 @@ pub fn condition(name: &str, value: &str, state: &State) -> Option<Condition> {
     Some(Condition { words, is_met })
 }
 
-/// The number of a condition; one that cannot be read is never met.
+/// Parses a condition's number. Invalid text gives NaN, so the condition is never met.
 fn number(text: &str) -> f64 {
     let read = |number: Decimal| number.digits() as f64 / number.unit() as f64;
     text.parse().map_or(f64::NAN, read)

@@ -1,4 +1,4 @@
-//! Which settings stand together: N, R and W, how it replicates, the network.
+//! The quorum lab's groups of controls: quorum sizes, replication and the network.
 
 use yew::prelude::*;
 
@@ -10,18 +10,18 @@ use crate::ui::widgets::panel;
 
 type Quorums = Session<QuorumConfig>;
 
-/// The three sliders.
+/// Renders the N, W and R sliders.
 pub fn sizes(session: &Quorums) -> Html {
     fields(session, "sizes", &["n", "w", "r"])
 }
 
-/// How replicas that miss something catch up, and how long anybody waits.
+/// Renders the settings for repair, conflict resolution and the timeout.
 pub fn replication(session: &Quorums) -> Html {
     let keys = ["repair", "conflicts", "hints", "spares", "sync", "timeout"];
     panel("replication", strings::HOW, vec![fields(session, "", &keys)])
 }
 
-/// The network and its luck.
+/// Renders the network settings and the seed.
 pub fn network(session: &Quorums) -> Html {
     panel("network", strings::NETWORK, vec![fields(session, "", &["lat", "loss", "dup", "fifo", "seed"])])
 }

@@ -1,7 +1,10 @@
-//! The lab's living run: Ana writes 1, 2, 3 and so on, and Ben reads after each.
+//! Live mode of the quorum lab: Ana writes 1, 2, 3 and so on, and Ben reads after each write.
 //!
-//! Everybody asks all servers, and the first R or W replies count. In the model somebody has to coordinate that: here
-//! it is a replica of its own beside each person, which keeps no copy. So a cable in the picture is a link of the run.
+//! Every request goes to all servers, and the first R or W replies count. The protocol needs a coordinator for that, so
+//! each client has its own, a replica that stores no data. A client's links in the view are therefore real links of the
+//! run: those of its coordinator.
+//!
+//! A server that missed a write has less to do and replies first, as an idle server would.
 
 use std::rc::Rc;
 
@@ -21,7 +24,7 @@ use crate::lab_kit::live::{
 };
 use crate::platform::query_values::ours;
 
-/// The replicas that coordinate for Ana and for Ben.
+/// The replicas that coordinate for Ana and Ben.
 const COORDINATORS: [u8; 2] = [N_MAX, N_MAX + 1];
 
 impl Living for QuorumConfig {
@@ -120,7 +123,7 @@ fn holds(value: i64, is_up: bool) -> Server {
     Server { is_down: !is_up, cards: card.into_iter().map(Some).collect(), ..Server::default() }
 }
 
-/// Ana writes, and Ben asks as soon as she has heard.
+/// Returns the workload: Ana writes, then Ben reads as soon as she has her response.
 fn round() -> Round {
     let key = ours("x");
     let turn = |client: u8, request, after, pause| Turn {
@@ -135,14 +138,14 @@ fn round() -> Round {
         turns: vec![turn(0, Request::Count, None, Tick::ZERO), turn(1, Request::Read, Some(0), Tick(2_000))],
         pause: Tick(4_000),
         period: Tick(30_000),
-        // A server that missed a write has less to do, and replies first.
+        // A server that missed a write has less to do, so it replies first.
         work: Tick(1_200),
         n_workers: N_MAX,
     }
 }
 
 impl QuorumConfig {
-    /// The protocol with the coordinators, whatever N is.
+    /// Returns the protocol with enough spare replicas to include the coordinators, for any N.
     fn coordinated(&self) -> Leaderless {
         Leaderless { spares: COORDINATORS[1] + 1 - self.n, ..self.protocol() }
     }
@@ -156,7 +159,7 @@ impl QuorumConfig {
     }
 }
 
-/// Whoever cuts a person's cable cuts that of her coordinator.
+/// Redirects a partition or heal of a client's link to its coordinator's link.
 fn through_coordinators(step: &Step) -> Step {
     let end = |end: &Endpoint| match end {
         Endpoint::Client(client) => COORDINATORS.get(usize::from(*client)).map_or(*end, |own| Endpoint::Replica(*own)),
@@ -175,25 +178,25 @@ fn through_coordinators(step: &Step) -> Step {
     Step { deed, ..step.clone() }
 }
 
-/// What an operation came to.
+/// The facts needed to explain an operation's result.
 struct Told {
     heard: Heard,
-    /// Who answered in time, first to last.
+    /// The servers that replied in time, in order.
     by: Vec<u8>,
-    /// How many answers it needed.
+    /// The quorum size.
     n_needed: usize,
-    /// Why the first of those who answered had missed the newest value.
+    /// For a stale read, why the first server to reply lacked the latest value.
     cause: &'static str,
 }
 
-/// The run as its picture tells it. `needs` are R and W, and since when.
+/// Builds the view model. `quorums` lists R and W with the time from which they apply.
 fn record(trace: Trace<Leaderless>, servers: Vec<Track<Server>>, needs: &[(Tick, u8, u8)]) -> Record {
     let mut by: Vec<Vec<u8>> = vec![Vec::new(); trace.operations.len()];
     let mut hops = Vec::new();
     for (journey, payload) in trace.journeys.iter().zip(&trace.parcels) {
         let (Payload::Peer(message), Some((from, to))) = (payload, ends(journey)) else { continue };
         let Some((sign, is_write, task)) = shown(message) else { continue };
-        // A reply that comes after the answer changes nothing any more.
+        // A reply that arrives after the operation has returned is not used.
         let operation = task.and_then(|task| trace.operations.get(task.0 as usize));
         let counts = journey.fate == Fate::Delivered
             && operation.is_some_and(|operation| operation.returned.is_none_or(|returned| journey.due <= returned));
@@ -231,7 +234,7 @@ fn record(trace: Trace<Leaderless>, servers: Vec<Track<Server>>, needs: &[(Tick,
     }
 }
 
-/// What a message shows, whether it belongs to a write, and the operation that it answers.
+/// Returns a message's glyph, whether it belongs to a write, and the operation that it replies to.
 fn shown(message: &Message) -> Option<(Sign, bool, Option<OpId>)> {
     let card = |versions: &[Version]| Sign::Card(Card { value: number(versions), look: Look::New });
     Some(match message {
@@ -249,7 +252,7 @@ fn number(versions: &[Version]) -> i64 {
     versions.iter().map(|version| Value::number(Some(&version.value))).max().unwrap_or_default()
 }
 
-/// Who talks to whom in the picture; none for what it leaves out.
+/// Returns a message's sender and receiver as drawn, or `None` if it is not between a coordinator and a server.
 fn ends(journey: &Journey) -> Option<(End, End)> {
     let end = |endpoint| match endpoint {
         Endpoint::Replica(replica) if replica < N_MAX => Some(End::Server(replica)),
@@ -260,7 +263,7 @@ fn ends(journey: &Journey) -> Option<(End, End)> {
     matches!((from, to), (End::Person(_), End::Server(_)) | (End::Server(_), End::Person(_))).then_some((from, to))
 }
 
-/// Why a server did not have a value.
+/// Explains why a server did not have a value.
 fn cause(trace: &Trace<Leaderless>, server: u8, value: i64) -> &'static str {
     let sent = trace.journeys.iter().zip(&trace.parcels).rev().find(|(journey, payload)| {
         journey.to == Endpoint::Replica(server)
@@ -291,7 +294,7 @@ fn why(Told { heard, by, n_needed, cause }: &Told) -> String {
     }
 }
 
-/// Ana on the left or above, Ben on the right or below, and the servers between them.
+/// Returns the layout: Ana on the left or at the top, Ben opposite, and the servers between them.
 fn board(n: u8, is_tall: bool) -> Board {
     let n_servers = f64::from(n);
     let mut board = Board { is_tall, n_cards: 1, ..Board::default() };

@@ -1,4 +1,4 @@
-//! The numbers beside the run: what survives, how fresh a read is, what waiting costs.
+//! The quorum lab's metrics panels: availability, staleness and latency.
 
 use faultline_model::maths::wars::{Evaluated, Quantile, published};
 use yew::prelude::*;
@@ -11,7 +11,7 @@ use crate::lab_kit::session::Session;
 use crate::ui::table::{Row, head, row, table};
 use crate::ui::widgets::{hint, nothing, panel, paragraph};
 
-/// What reads and writes survive, in closed form and sampled.
+/// Renders the availability of reads and writes, in closed form and sampled.
 pub fn availability(session: &Session<QuorumConfig>, exact: &Exact) -> Html {
     let config = &session.config;
     let sampled = looked_at(config);
@@ -30,7 +30,7 @@ pub fn availability(session: &Session<QuorumConfig>, exact: &Exact) -> Html {
     )
 }
 
-/// How fresh a read is: the curve, a time of one's own, and the closed form for the last k versions.
+/// Renders staleness: the t-visibility curve, a field for t, and the closed form for k-staleness.
 pub fn staleness(session: &Session<QuorumConfig>, exact: &Exact, sampled: Option<&Evaluated>, is_narrow: bool) -> Html {
     let config = &session.config;
     let chances = match sampled {
@@ -75,7 +75,7 @@ fn freshness(config: &QuorumConfig, sampled: &Evaluated, is_narrow: bool) -> Htm
     }
 }
 
-/// How long reads and writes take, from the same trials.
+/// Renders read and write latency quantiles from the same trials.
 pub fn latencies(sampled: Option<&Evaluated>) -> Html {
     let Some(sampled) = sampled else {
         return panel("latencies", strings::LATENCIES, vec![paragraph(strings::SAMPLING)]);

@@ -1,8 +1,8 @@
 //! The quorum lab: leaderless replication with N, R and W.
 //!
-//! `settings` are what a link carries. `run` puts it to the model: the simulated cluster, the closed forms, the sampled
-//! operations, which `sampling` draws little by little. `words` says what comes of it, `challenge` what goals ask; the
-//! rest is Yew.
+//! `settings` maps the URL to a configuration. `run` simulates the cluster, computes the closed forms and holds the
+//! Monte Carlo samples, which `sampling` generates incrementally. `strings` describes the results and `challenge`
+//! evaluates challenge conditions. The rest is UI.
 
 mod challenge;
 mod controls;
@@ -28,7 +28,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::QUORUM;
 
-/// The lab's code.
+/// The lab's descriptor.
 pub const EXHIBIT: Exhibit = Exhibit {
     lab: LAB,
     keys: &lockable::<_, { n_lockable(QuorumConfig::SETTINGS) }>(QuorumConfig::SETTINGS),
@@ -52,13 +52,13 @@ pub const EXHIBIT: Exhibit = Exhibit {
 
 later! { pub static PICTURE: PictureQuery = quorum_picture::quorum_still(still); }
 
-/// The picture of a scenario, to look at.
+/// Renders a scenario without interaction.
 fn still(shown: &PictureQuery) -> Html {
     crate::lab_kit::live::still::<QuorumConfig>(shown)
         .unwrap_or_else(|| view::picture(&QuorumConfig::from_query(&shown.query).0, shown.room.picture()))
 }
 
-/// What can be hidden: the parts of the page by their class, each with its heading.
+/// The sections that an embedding page can hide: CSS class and heading.
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
     ("beside", strings::SIZES),

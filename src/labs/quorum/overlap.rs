@@ -1,4 +1,4 @@
-//! The overlap, drawn: the worst case, where those written and those read have as little in common as they can.
+//! Draws the worst-case quorum overlap, in which the read and write quorums share as few replicas as possible.
 
 use faultline_model::ids::Endpoint;
 use yew::prelude::*;
@@ -8,12 +8,12 @@ use super::settings::QuorumConfig;
 use super::strings;
 use crate::viz::strings::called;
 
-/// The distance of two replicas, and where the first one stands.
+/// Distance between replicas, and the x coordinate of the first.
 const STEP: i32 = 46;
 const FIRST: i32 = 34;
 const ROW: i32 = 52;
 
-/// N replicas in a row, the first W written, the last R read.
+/// Renders N replicas in a row, with the first W written and the last R read.
 pub fn overlap(config: &QuorumConfig, exact: &Exact) -> Html {
     let QuorumConfig { n, r, w, .. } = *config;
     let x = |replica: u8| FIRST + STEP * i32::from(replica);

@@ -1,4 +1,4 @@
-//! The run of a configuration: the simulated cluster, the closed forms beside it, and the sampled operations.
+//! Evaluates a configuration: the simulated cluster, the closed forms and the Monte Carlo samples.
 
 use std::cell::RefCell;
 
@@ -15,23 +15,23 @@ use faultline_model::protocols::leaderless::{Conflicts, Leaderless};
 use super::settings::QuorumConfig;
 use crate::lab_kit::sim::Experiment;
 
-/// The ages k for which the chance of reading within the last k versions is told.
+/// The values of k for which k-staleness is shown.
 pub const AGES: [u8; 5] = [1, 2, 3, 5, 10];
-/// How often the replicas are looked at for the sampled availability.
+/// Number of samples for the sampled availability.
 pub const N_LOOKS: u32 = 20_000;
-/// How many operations are sampled.
+/// Number of WARS trials.
 pub const N_TRIALS: u32 = 100_000;
 
-/// What follows from N, R and W alone.
+/// The closed-form results for N, R and W.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Exact {
-    /// How many replicas any R and any W share.
+    /// Minimum number of replicas that a read and a write quorum share.
     pub overlap: u8,
-    /// How many crashes reads survive, and writes.
+    /// Number of crashes that reads and writes survive.
     pub crashes: (u8, u8),
-    /// Of reads, and of writes.
+    /// Availability of reads and of writes.
     pub availability: (Chance, Chance),
-    /// By [`AGES`].
+    /// Probability of reading one of the last k versions, for each of [`K_VALUES`].
     pub within: [Chance; AGES.len()],
 }
 
@@ -48,57 +48,57 @@ impl Exact {
     }
 }
 
-/// The availability of one replica.
+/// Returns the availability of one replica.
 pub fn node(config: &QuorumConfig) -> Chance {
     Spec::percent(config.node).map_or(Chance::UP, |spec| Chance::of(&spec))
 }
 
-/// The share of looks at which enough replicas were up for a read, and for a write.
+/// Returns the sampled availability of reads and of writes.
 pub fn looked_at(config: &QuorumConfig) -> (Share, Share) {
     let of = |k| sampled_availability(config.n, k, node(config), N_LOOKS, config.script.seed);
     (of(config.r), of(config.w))
 }
 
-/// Runs the cluster.
+/// Simulates the cluster.
 pub fn experiment(config: &QuorumConfig) -> Experiment {
     let is_united = config.conflicts == Conflicts::Merge;
     Experiment::of(&config.protocol(), &config.setup(), config.n).united(is_united)
 }
 
-/// How a promise can be broken under these settings.
+/// Returns the counterexample search for a property under these settings.
 pub fn question(config: &QuorumConfig, property: Property) -> Question<Leaderless> {
     Question::new(config.protocol(), config.setup(), config.n, property)
 }
 
 thread_local! {
-    /// The samples of the last distribution and seed: moving a slider of N, R or W only plays them again.
+    /// The samples for the latest latency distribution and seed. Changing N, R or W reuses them.
     static SAMPLES: RefCell<Option<Samples>> = const { RefCell::new(None) };
 }
 
-/// Draws on for a while, and whether all is drawn then. `budget_draws` is in random words: a few ten thousand are a few
-/// milliseconds.
+/// Samples more trials, and returns whether all are done. `budget_draws` counts random numbers; tens of thousands take
+/// a few milliseconds.
 pub fn draw(config: &QuorumConfig, budget_draws: u32) -> bool {
     SAMPLES.with_borrow_mut(|samples| samples_of(samples, config).grow(config.n, N_TRIALS, budget_draws))
 }
 
-/// What the trials drawn so far say of this N, R and W; none before the first is drawn.
+/// Evaluates the trials sampled so far for this N, R and W, or returns `None` if there are none.
 pub fn sampled(config: &QuorumConfig) -> Option<Evaluated> {
     SAMPLES.with_borrow_mut(|samples| samples_of(samples, config).evaluate(config.n, config.r, config.w))
 }
 
-/// Whether all trials of this N are drawn.
+/// Returns whether all trials for this N have been sampled.
 pub fn is_drawn(config: &QuorumConfig) -> bool {
     SAMPLES.with_borrow_mut(|samples| samples_of(samples, config).n_trials(config.n) >= N_TRIALS)
 }
 
-/// The share of reads that are current at once if the reader's data centre is drawn by chance; nothing for latencies
-/// that know no data centres.
+/// Returns the share of reads that are consistent immediately after a write, for a reader in a random data centre.
+/// `None` if the latency model has no data centres.
 pub fn consistent_anywhere(config: &QuorumConfig, same: &Evaluated) -> Option<f64> {
     let sizes = (config.n, config.r, config.w);
     SAMPLES.with_borrow_mut(|samples| samples_of(samples, config).consistent_anywhere(same, sizes, 0.0))
 }
 
-/// What all trials say, once they are drawn.
+/// Evaluates the trials, or returns `None` until all have been sampled.
 pub fn sampled_whole(config: &QuorumConfig) -> Option<Evaluated> {
     is_drawn(config).then(|| sampled(config)).flatten()
 }

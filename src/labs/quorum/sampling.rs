@@ -1,7 +1,8 @@
-//! Drawing the operations while the page stays responsive: a little at a time, and once for each network.
+//! Incremental Monte Carlo sampling that keeps the page responsive. Samples are generated in slices, once per latency
+//! distribution and seed.
 //!
-//! Evaluating them takes most of a frame for nine replicas. So a slider moves first, with the run and its picture, and
-//! the figures follow together in a later frame; a drag does not wait for them.
+//! Evaluating them takes most of a frame for nine replicas. So the slider and the cluster view update first, and the
+//! metrics follow together in a later frame; a drag does not wait for them.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -13,21 +14,21 @@ use yew::prelude::*;
 use super::run;
 use super::settings::{N_MAX, QuorumConfig};
 
-/// How much is drawn at once, in random words: some five milliseconds' worth.
+/// Random numbers per slice: about five milliseconds of work.
 const DRAWS: u32 = 200_000;
-/// How long the page has to paint what a slider changed before anything is evaluated, in milliseconds: a frame.
+/// Delay before evaluating, in milliseconds: one frame, so that the browser can paint the slider's change.
 const PAINT_MS: u32 = 20;
 
-/// What is sampled.
+/// The state of the sampling.
 pub struct Sampled {
-    /// None until all of this size is drawn.
+    /// `None` until all trials for this N have been sampled.
     pub evaluated: Option<Rc<Evaluated>>,
-    /// Whether that is of the present configuration; else it follows in a moment.
+    /// Whether `evaluated` belongs to the current configuration. If not, it follows shortly.
     pub is_settled: bool,
 }
 
-/// What is sampled of this configuration, once it is drawn. While somebody looks at the figures, larger
-/// sizes are drawn ahead, so that sliders find them.
+/// Returns the evaluated samples for this configuration. While the metrics are visible, larger values of N are sampled
+/// in advance, so that the sliders respond at once.
 #[hook]
 pub fn use_samples(config: &QuorumConfig, is_looked_at: bool) -> Sampled {
     let n_news = use_state(|| 0_u32);
@@ -59,7 +60,7 @@ pub fn use_samples(config: &QuorumConfig, is_looked_at: bool) -> Sampled {
     Sampled { evaluated: done.1.clone(), is_settled: done.0 == Some(key) }
 }
 
-/// Draws on, again and again, until all sizes are there; tells when another one is.
+/// Samples slice by slice until all `sizes` are complete, and calls `on_progress` after each size.
 fn draw(
     mut sizes: std::ops::RangeInclusive<u8>,
     config: QuorumConfig,

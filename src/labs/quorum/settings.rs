@@ -1,4 +1,4 @@
-//! What a run of the lab depends on, a row a setting.
+//! The quorum lab's settings and their URL parameters.
 
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::latency::Latency;
@@ -17,15 +17,15 @@ use crate::platform::query_values::{
     Choices, millionths, n_clients, ours, parse_latency, parse_sync, show_sync, steps_pair,
 };
 
-/// The greatest N.
+/// Maximum replication factor N.
 pub const N_MAX: u8 = 9;
-/// The most spare replicas.
+/// Maximum number of spare replicas.
 pub const SPARES_MAX: u8 = 3;
-/// The longest time that a coordinator waits.
+/// Maximum coordinator timeout.
 const TIMEOUT_MAX: Tick = Tick(10_000_000);
-/// The longest time between the write and the read whose chance is told.
+/// Maximum t, the time from a write to the read whose staleness is shown.
 const AFTER_MAX: Tick = Tick(60_000_000);
-/// What happens unless the link says otherwise: a write, a read right behind it, and a read later.
+/// The default steps: two writes, a read just after the second, and a later read.
 pub const STEPS: &str = "0 write c0 r0 x=1;30 write c0 r0 x=2;33 read c1 r1 x;60 read c2 r2 x";
 
 const REPAIRS: Choices<Repair> = &[("off", Repair::Off), ("async", Repair::Async), ("write-back", Repair::WriteBack)];
@@ -37,7 +37,7 @@ const LATENCIES: Control = Control::Examples {
     other: strings::OTHER_LATENCY,
     label: strings::OWN_LATENCY_LABEL,
 };
-/// The quorums stay within N.
+/// Setting N also clamps R and W.
 const N: Place<QuorumConfig, u8> = Place { get: |of| of.n, set: |of, n| *of = of.with_n(n) };
 const W: Place<QuorumConfig, u8> = Place {
     get: |of| of.w,
@@ -54,8 +54,8 @@ const R: Place<QuorumConfig, u8> = Place {
     },
 };
 
-/// Quorums that were chosen when there were more replicas; 0 where the present one was chosen later. No part of a link
-/// or of a run, so that all are equal.
+/// The quorum sizes chosen before N was reduced, or 0 if the current size was chosen since. They are not part of the
+/// URL or the run, so all values compare equal.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Wished {
     r: u8,
@@ -83,9 +83,9 @@ pub struct QuorumConfig {
     pub conflicts: Conflicts,
     pub has_hints: bool,
     pub spares: u8,
-    /// How often replicas compare themselves; none for never.
+    /// The anti-entropy interval; `None` disables it.
     pub sync: Option<Tick>,
-    /// How long a coordinator waits.
+    /// The coordinator's timeout.
     pub timeout: Tick,
     /// In percent.
     pub loss: Decimal,
@@ -94,7 +94,7 @@ pub struct QuorumConfig {
     pub is_fifo: bool,
     /// The availability of one replica, in percent.
     pub node: Decimal,
-    /// How long after the write the read comes whose chance is told.
+    /// The time t from a write to the read whose staleness is shown.
     pub after: Tick,
     pub script: Script,
 }
@@ -124,7 +124,7 @@ impl Default for QuorumConfig {
 }
 
 impl QuorumConfig {
-    /// The protocol with these settings.
+    /// Returns the protocol with these settings.
     pub fn protocol(&self) -> Leaderless {
         Leaderless {
             spares: self.spares,
@@ -137,7 +137,7 @@ impl QuorumConfig {
         }
     }
 
-    /// The cluster and what happens to it.
+    /// Returns the simulator setup.
     pub fn setup(&self) -> Setup {
         let network = NetworkSetup {
             latency: self.latency,
@@ -146,7 +146,7 @@ impl QuorumConfig {
             is_fifo: self.is_fifo,
             ..NetworkSetup::default()
         };
-        // What goes on in the background gets the time to show what it can do.
+        // Give anti-entropy and hinted handoff time to take effect.
         let settle = self.sync.map_or(0, |period| 6 * period.0).max(if self.has_hints { 60_000 } else { 10_000 });
         Setup {
             seed: self.script.seed,
@@ -160,7 +160,7 @@ impl QuorumConfig {
         }
     }
 
-    /// With another N. R and W stay within it, and return to what was chosen once there is room again.
+    /// Returns the configuration with another N. R and W are clamped to it, and restored when it grows again.
     pub fn with_n(&self, n: u8) -> Self {
         let Wished { r, w } = self.wished;
         let wished = Wished { r: r.max(self.r), w: w.max(self.w) };
@@ -183,7 +183,7 @@ impl Scripted for QuorumConfig {
         self.n + self.spares
     }
 
-    /// A run of one's own is met at its end, the default one where there is something on its way.
+    /// A custom run opens at its end, and the default run while messages are in flight.
     fn opening(&self, end: Tick) -> Tick {
         let is_default = steps_pair(&self.script.steps, STEPS).is_none();
         if is_default { Tick(35_000) } else { end }

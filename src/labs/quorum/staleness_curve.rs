@@ -1,5 +1,5 @@
-//! The curve of freshness: the share of current reads by the time since the write, with its band and what was
-//! published.
+//! The t-visibility chart: the share of consistent reads by time since the write, with its confidence band and the
+//! published values.
 
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::wars::{Evaluated, Published};
@@ -9,16 +9,16 @@ use super::settings::QuorumConfig;
 use super::strings;
 use crate::viz::chart::{Axis, Chart, Marker, Series, chart};
 
-/// In how many places the curve is worked out.
+/// Number of points on the curve.
 const N_POINTS: u16 = 49;
-/// The shortest time that the curve spans, in milliseconds.
+/// Minimum span of the time axis, in milliseconds.
 const SPAN_MIN_MS: f64 = 5.0;
 
-/// The curve of these trials.
+/// Renders the chart for these trials.
 pub fn curve(config: &QuorumConfig, sampled: &Evaluated, known: Option<&Published>, is_narrow: bool) -> Html {
     let after_ms = config.after.0 as f64 / 1000.0;
     let late_ms = sampled.t_visible(999).value_ms * 1.25;
-    // A time far beyond the curve's end would flatten it.
+    // Ignore a t far beyond the curve's end, which would flatten it.
     let to_ms = if after_ms < 3.0 * late_ms { late_ms.max(after_ms) } else { late_ms }.max(SPAN_MIN_MS);
     let points = sampled.curve(to_ms, N_POINTS);
     let percent = |share: f64| share * 100.0;
@@ -35,7 +35,7 @@ pub fn curve(config: &QuorumConfig, sampled: &Evaluated, known: Option<&Publishe
     let drawn = Chart {
         description: format!("{}: {}.", strings::CURVE, strings::sampled_share(sampled.consistent_at(0.0))),
         x: Axis { label: strings::CURVE_X.to_owned(), from: 0.0, to: to_ms, is_log: false, decimals: 2 },
-        // From the ten below the lowest value: what matters happens near the top.
+        // Start at the multiple of ten below the lowest value, because the interesting part is near the top.
         y: Axis {
             label: strings::CURVE_Y.to_owned(),
             from: f64::from((lowest / 10.0) as u32 * 10).min(90.0),

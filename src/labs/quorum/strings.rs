@@ -1,4 +1,4 @@
-//! The lab's labels and sentences.
+//! UI strings and the text report of the quorum lab.
 
 use faultline_model::maths::confidence::Share;
 use faultline_model::maths::latency::Latency;
@@ -15,7 +15,7 @@ pub const STAGE: &str = "The cluster";
 pub const WRITE: &str = "Write x";
 pub const READ: &str = "Read x";
 
-/// What a replica is that holds no key of its own.
+/// Label of a spare replica, which stores only hints.
 pub const SPARE: &str = "spare";
 
 pub const SIZES: &str = "Quorums";
@@ -66,7 +66,7 @@ pub const QUANTILES: [(u16, &str); 3] = [(500, "Half"), (990, "99 %"), (999, "99
 
 pub const SAMPLING: &str = "Simulating requests …";
 
-/// The fits of real systems, and what else a message's time can be chosen from.
+/// The latency presets: synthetic distributions and fits of real systems.
 pub const LATENCY_CHOICES: [(&str, &str); 7] = [
     ("2ms", "always 2 ms"),
     ("2ms..8ms", "2 to 8 ms, uniform"),
@@ -78,7 +78,7 @@ pub const LATENCY_CHOICES: [(&str, &str); 7] = [
 ];
 pub const OTHER_LATENCY: &str = "as entered below";
 
-/// What a way of read repair does.
+/// Returns the label of a read repair mode.
 pub fn repair_name(repair: Repair) -> &'static str {
     match repair {
         Repair::Off => "off",
@@ -87,7 +87,7 @@ pub fn repair_name(repair: Repair) -> &'static str {
     }
 }
 
-/// What becomes of values that do not replace each other.
+/// Returns the label of a conflict resolution strategy.
 pub fn conflicts_name(conflicts: Conflicts) -> &'static str {
     match conflicts {
         Conflicts::LastWriteWins => "last write wins",
@@ -96,18 +96,18 @@ pub fn conflicts_name(conflicts: Conflicts) -> &'static str {
     }
 }
 
-/// What a switch says.
+/// Returns the label of a switch's state.
 pub fn switch_name(is_on: bool) -> &'static str {
     if is_on { "on" } else { "off" }
 }
 
-/// The sizes, as people write them.
+/// Formats the quorum sizes: `N=3, R=2, W=2`.
 pub fn sizes(config: &QuorumConfig) -> String {
     let QuorumConfig { n, r, w, .. } = config;
     format!("N={n}, R={r}, W={w}")
 }
 
-/// What R and W promise about each other.
+/// Describes the overlap that R and W guarantee, for the report.
 pub fn overlap(config: &QuorumConfig, exact: &Exact) -> String {
     let QuorumConfig { n, r, w, .. } = config;
     match exact.overlap {
@@ -118,7 +118,7 @@ pub fn overlap(config: &QuorumConfig, exact: &Exact) -> String {
     }
 }
 
-/// The same as a sentence beneath the picture.
+/// Describes the overlap that R and W guarantee, for the page.
 pub fn overlap_label(config: &QuorumConfig, exact: &Exact) -> String {
     let QuorumConfig { n, r, w, .. } = config;
     let sum = r + w;
@@ -130,17 +130,17 @@ pub fn overlap_label(config: &QuorumConfig, exact: &Exact) -> String {
     }
 }
 
-/// An availability or another chance, with its sign.
+/// Formats a probability as a percentage.
 pub fn percent(chance: Chance) -> String {
     format!("{}\u{a0}%", chance.percent())
 }
 
-/// A share as people say it: to a hundredth of a percent.
+/// Formats a probability as a percentage with two decimals.
 pub fn share(chance: Chance) -> String {
     format!("{}\u{a0}%", fixed(chance.up * 100.0, 2))
 }
 
-/// A sampled share with its interval and its size.
+/// Formats a sampled share with its confidence interval and sample size.
 pub fn sampled_share(sampled: Share) -> String {
     let (low, high) = sampled.interval95();
     let n = grouped(sampled.trials.into());
@@ -151,7 +151,7 @@ pub fn sampled_share(sampled: Share) -> String {
     format!("{} ({ends}, {n} trials)", share(sampled.value()))
 }
 
-/// Milliseconds, with as many places as matter.
+/// Formats milliseconds, with fewer decimals for larger values.
 pub fn ms(ms: f64) -> String {
     format!("{}\u{a0}ms", fixed(ms, places(ms)))
 }
@@ -160,17 +160,17 @@ fn places(ms: f64) -> u32 {
     if ms < 10.0 { 2 } else { u32::from(ms < 1000.0) }
 }
 
-/// The milliseconds that [`ms`] says: what is marked is what is read.
+/// Rounds as [`ms`] does, so that challenges are checked against the displayed value.
 pub fn said_ms(ms: f64) -> f64 {
     rounded(ms, places(ms))
 }
 
-/// The percentage that [`share`] says.
+/// Returns the percentage that [`share`] displays.
 pub fn said_share(chance: Chance) -> f64 {
     rounded(chance.up * 100.0, 2)
 }
 
-/// How many crashes.
+/// Formats a number of crashes.
 pub fn crashes(n: u8) -> String {
     match n {
         0 => "no crash".to_owned(),
@@ -184,7 +184,7 @@ fn within(exact: &Exact) -> String {
     AGES.iter().zip(&exact.within).map(one).collect::<Vec<_>>().join(", ")
 }
 
-/// When 99.9 % of reads are current, with its interval.
+/// Formats the time after which 99.9 % of reads are consistent, with its interval.
 pub fn visible(quantile: Quantile) -> String {
     match quantile.value_ms > 0.0 {
         true => format!("after {} ({} to {})", ms(quantile.value_ms), ms(quantile.low_ms), ms(quantile.high_ms)),
@@ -192,13 +192,13 @@ pub fn visible(quantile: Quantile) -> String {
     }
 }
 
-/// The published values as a sentence.
+/// Formats the published values.
 pub fn published_sentence(published: &Published) -> String {
     let Published { consistent_at_0_percent, t_999_ms } = published;
     format!("{consistent_at_0_percent}\u{a0}% at once, 99.9\u{a0}% after {t_999_ms}\u{a0}ms")
 }
 
-/// Why what is sampled differs from what is published; `computed` is what far more trials give.
+/// Explains why the sampled value differs from the published one. `computed` is the result of far more trials.
 pub fn published_hint(latency: Latency) -> String {
     let computed = match latency {
         Latency::LnkdSsd => "1.963\u{a0}ms (1.945 to 1.985)",
@@ -213,7 +213,7 @@ pub const WAN_HINT: &str = "Each server is in its own data centre, 75 ms from th
 pub const WAN_ANYWHERE: &str = "Current right after the write, in a random data centre";
 pub const YMMR_HINT: &str = "The paper says α = 3.35 for Yammer’s writes. The authors’ simulator uses 3.5, which gives the paper’s results, and so does this lab.";
 
-/// What a fit needs to have said of it.
+/// Returns the caveat for a fitted latency distribution, if any.
 pub fn latency_remark(latency: Latency) -> &'static str {
     match latency {
         Latency::Ymmr => YMMR_HINT,
@@ -222,7 +222,7 @@ pub fn latency_remark(latency: Latency) -> &'static str {
     }
 }
 
-/// How fresh reads are: what is told, and what it is.
+/// Returns the staleness results as (label, value) pairs.
 pub fn freshness(config: &QuorumConfig, sampled: &Evaluated) -> Vec<(String, String)> {
     let after_ms = config.after.0 as f64 / 1000.0;
     let anywhere = consistent_anywhere(config, sampled);
@@ -235,7 +235,7 @@ pub fn freshness(config: &QuorumConfig, sampled: &Evaluated) -> Vec<(String, Str
     lines.into_iter().chain(anywhere).collect()
 }
 
-/// What the sampled operations say, as lines.
+/// Formats the sampled results as report lines.
 pub fn sampled_lines(config: &QuorumConfig, sampled: &Evaluated) -> Vec<String> {
     let quantiles = |of: &dyn Fn(u16) -> Quantile| {
         QUANTILES.map(|(per_mille, name)| format!("{name} {}", ms(of(per_mille).value_ms))).join(", ")
@@ -249,7 +249,7 @@ pub fn sampled_lines(config: &QuorumConfig, sampled: &Evaluated) -> Vec<String> 
     lines
 }
 
-/// The outcome as lines of text; what evidence is held against.
+/// Formats the result as plain text. The tests also check cards' evidence against it.
 pub fn report(config: &QuorumConfig, exact: &Exact, experiment: &Experiment, sampled: Option<&Evaluated>) -> String {
     let mut lines = vec![
         format!("Replicas: {}", sizes(config)),
@@ -262,11 +262,11 @@ pub fn report(config: &QuorumConfig, exact: &Exact, experiment: &Experiment, sam
     lines.extend(strings::outcome(experiment));
     lines.extend(sampled.map(|sampled| sampled_lines(config, sampled)).unwrap_or_default());
     lines.extend(strings::log(experiment));
-    // Authors write plain spaces.
+    // Authors write evidence with ordinary spaces.
     lines.join("\n").replace('\u{a0}', " ")
 }
 
-// What the conditions of challenges ask.
+// Challenge conditions
 
 pub const GOAL_NO_STALE: &str = "No read in this run is stale";
 pub const GOAL_NO_LOST: &str = "No confirmed write in this run is lost";

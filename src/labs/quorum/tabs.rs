@@ -1,4 +1,4 @@
-//! What is fetched once the picture stands: what can be done to a server, and all that the lab offers below.
+//! The quorum lab's lazily loaded parts: the action menu, the verdicts and the tabs.
 
 use std::rc::Rc;
 
@@ -27,12 +27,12 @@ use crate::viz::cluster::controls::{Offer, Offers};
 
 later! { static SEARCH: Quest<QuorumConfig> = quorum_search::quorum_search(look); }
 
-/// The promises in a line, each with a way to see it broken.
+/// Renders the collapsible verdicts, with counterexample search.
 pub fn promises(scene: &Scene<QuorumConfig>) -> Html {
     breakable_promises(scene, &SEARCH)
 }
 
-/// Looks for a run that breaks a promise.
+/// Searches for a run that violates the requested property.
 fn look(quest: &Quest<QuorumConfig>) -> Html {
     search(quest, run::question(quest.scene.config(), quest.property))
 }
@@ -48,7 +48,7 @@ static PANELS: Panels<Figures> = Panels {
     },
 };
 
-/// All that the lab offers.
+/// Renders the tabs.
 pub fn drawers(scene: &Scene<QuorumConfig>) -> Html {
     html! { <Drawers scene={scene.clone()} /> }
 }
@@ -58,14 +58,14 @@ struct DrawersProps {
     scene: Scene<QuorumConfig>,
 }
 
-/// It moves with the playhead.
+/// Never equal, because the tabs follow the playhead.
 impl PartialEq for DrawersProps {
     fn eq(&self, _: &Self) -> bool {
         false
     }
 }
 
-/// What the figures are made from.
+/// Inputs of the tabs.
 #[derive(Clone)]
 struct Figures {
     scene: Scene<QuorumConfig>,
@@ -73,8 +73,8 @@ struct Figures {
     sampled: Option<Rc<Evaluated>>,
 }
 
-/// Figures stay as a whole, with their old `stamp`, until all of them are there: none stands beside one of other
-/// settings.
+/// The tabs. They keep their old memoisation key until the new samples are evaluated, so metrics from different
+/// settings never appear together.
 #[component]
 fn Drawers(DrawersProps { scene }: &DrawersProps) -> Html {
     let sampled = use_samples(scene.config(), scene.frame.open.is_some());
@@ -115,7 +115,7 @@ fn marked(Figures { scene, exact, sampled }: &Figures) -> Html {
     })
 }
 
-/// What can be done to the cluster at the playhead.
+/// Renders the action menu for the playhead.
 pub fn deeds(scene: &Scene<QuorumConfig>) -> Html {
     let key = ours("x");
     let asks = [

@@ -1,4 +1,4 @@
-//! The lab's page: the cluster first, the sliders beside it, everything else below.
+//! The quorum lab's page: the cluster view, the sliders next to it, and the tabs below.
 
 use faultline_model::tick::Tick;
 use yew::prelude::*;
@@ -28,7 +28,7 @@ later! { static DRAWERS: Scene<QuorumConfig> = quorum_below::quorum_drawers(tabs
 
 later! { static LIVING: Session<QuorumConfig> = quorum_living::quorum_living(live::page); }
 
-/// The lab: a run that ends, or one in which people go on and on.
+/// The quorum lab, in replay or live mode.
 #[component]
 pub fn QuorumLab() -> Html {
     use_run(&LIVING, |session| html! { <Staged {session} /> })
@@ -43,7 +43,7 @@ fn Staged(Visit { session }: &Visit<QuorumConfig>) -> Html {
     let scene = use_scene(session, systems.clone());
     let (deeds, promises, drawers) = (use_later(&DEEDS), use_later(&PROMISES), use_later(&DRAWERS));
     let held = cards(config, scene.playhead.at);
-    // First: the picture marks what they find.
+    // Render the verdicts first, so that the cluster view can mark their violations.
     let promises = promises.of(&scene);
     let picture = scene.picture(&scene.systems[0], &held, scene.frame.room.picture(), deeds.of(&scene));
     let chosen = scene.still("beside", chosen);
@@ -57,7 +57,7 @@ fn Staged(Visit { session }: &Visit<QuorumConfig>) -> Html {
     })
 }
 
-/// The sizes and what follows from them.
+/// Renders the N, W and R sliders and what they imply.
 fn chosen(scene: &Scene<QuorumConfig>) -> Html {
     html! {
         <>
@@ -67,7 +67,7 @@ fn chosen(scene: &Scene<QuorumConfig>) -> Html {
     }
 }
 
-/// What stands on each replica's card: what it holds, and whether it only stands in for others.
+/// Returns the lines on each replica's card: its values, and a label if it is a spare.
 fn cards(config: &QuorumConfig, at: Tick) -> Vec<Vec<String>> {
     let mut held = held_lines(&held_at(&config.protocol(), &config.setup(), at));
     for spare in held.iter_mut().skip(config.n.into()) {
@@ -76,7 +76,7 @@ fn cards(config: &QuorumConfig, at: Tick) -> Vec<Vec<String>> {
     held
 }
 
-/// The picture of a scenario, to look at.
+/// Renders a scenario without interaction.
 pub fn picture(config: &QuorumConfig, size: Size) -> Html {
     let experiment = run::experiment(config);
     experiment.verdicts();

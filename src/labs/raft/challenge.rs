@@ -1,4 +1,4 @@
-//! What the conditions of the lab's challenges mean.
+//! Evaluation of the Raft lab's challenge conditions.
 
 use faultline_model::protocols::raft::{Rule, Rules};
 
@@ -9,7 +9,7 @@ use crate::lab_kit::challenges::Condition;
 use crate::lab_kit::setting::Config;
 use crate::lab_kit::sim::{Experiment, strings as labels};
 
-/// Marks one condition; none that this lab does not know.
+/// Evaluates one condition, or returns `None` if this lab does not know it.
 pub fn condition(name: &str, value: &str, config: &RaftConfig, experiment: &Experiment) -> Option<Condition> {
     if name == "missing" {
         return missing(value, config);
@@ -40,9 +40,9 @@ pub fn condition(name: &str, value: &str, config: &RaftConfig, experiment: &Expe
     Some(Condition { words: labels::goal(label, relation, value, &now.to_string()), is_met })
 }
 
-/// Whether this rule is taken away, and no other.
+/// Evaluates the condition that exactly this safety rule is disabled.
 fn missing(key: &str, config: &RaftConfig) -> Option<Condition> {
-    // The rules are the first rows, in their order.
+    // The safety rules come first in the settings, in the same order.
     let (row, rule) = RaftConfig::SETTINGS.iter().zip(Rule::ALL).find(|(row, _)| row.key == key)?;
     Some(Condition { words: strings::goal_missing(row.label), is_met: config.rules == Rules::without(rule) })
 }

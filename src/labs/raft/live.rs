@@ -1,5 +1,5 @@
-//! The lab's living run: Ana writes 1, 2, 3 and so on to whoever leads, Ben reads after each, and rules can be taken
-//! away.
+//! Live mode of the Raft lab: Ana writes 1, 2, 3, … to the leader, Ben reads after each write, and the user can disable
+//! safety rules.
 
 use std::collections::BTreeMap;
 
@@ -16,12 +16,12 @@ use crate::lab_kit::live::{
     Target, Tried, Words, ask_leader, name, with_people,
 };
 
-/// How many entries of a log are shown, on a wide page and on a phone.
+/// Number of log entries shown on a wide screen and on a phone.
 const N_CARDS: (usize, usize) = (6, 5);
-/// How long people wait for an answer, and from one round to the next.
+/// The client timeout. `PERIOD` is the interval between rounds.
 const PATIENCE: Tick = Tick(40_000);
 const PERIOD: Tick = Tick(36_000);
-/// The rules beside the picture, with their names in the strip.
+/// The safety rules offered in live mode: URL key, rule, and label in the timeline.
 const RULES: [(&str, Rule, &str); 4] = [
     ("majority", Rule::Majority, "majority"),
     ("newest", Rule::NewestLog, "newest log"),
@@ -89,7 +89,7 @@ impl Living for RaftConfig {
         let run = play(&setup, &phases, until, &mut |moment| {
             let replica = moment.state;
             let committed = &replica.entries()[..(replica.n_committed() as usize).min(replica.entries().len())];
-            // The newest first, up to those that were known before.
+            // Scan from the newest entry back to the first that was already known to be committed.
             for value in committed.iter().rev().filter_map(|entry| entry.value.as_ref()) {
                 let value = Value::number(Some(value));
                 if firm.contains_key(&value) {
@@ -139,7 +139,7 @@ impl Living for RaftConfig {
     }
 }
 
-/// Whether writes went on, with all rules and without a loss, after two servers had been down.
+/// Returns whether writes resumed without loss, with all rules enabled, after two servers had been down.
 fn recovers(tried: &Tried) -> bool {
     let is_whole = |at| RULES.iter().all(|(key, ..)| tried.value_at(at, key) != Some("off"));
     let stood = tried
@@ -151,7 +151,7 @@ fn recovers(tried: &Tried) -> bool {
     })
 }
 
-/// Who leads when, and which rules are missing when.
+/// Returns the timeline bands that show the leader and the disabled rules.
 fn bands(trace: &Trace<Raft>, rules: &[(Tick, Rules)]) -> Vec<Band> {
     let reign = |reign: &faultline_model::leadership::Reign| Band {
         row: 2,
@@ -161,7 +161,7 @@ fn bands(trace: &Trace<Raft>, rules: &[(Tick, Rules)]) -> Vec<Band> {
         is_fault: false,
     };
     let mut bands: Vec<Band> = reigns(trace).iter().map(reign).collect();
-    // Of two that lead at once, the newer one counts.
+    // Where two leaders overlap, show the newer one.
     for place in 1..bands.len() {
         let from = bands[place].from;
         if bands[place - 1].to.is_none_or(|to| to > from) {
@@ -179,7 +179,7 @@ fn bands(trace: &Trace<Raft>, rules: &[(Tick, Rules)]) -> Vec<Band> {
     bands
 }
 
-/// What a message between servers shows, and whether it belongs to a write.
+/// Returns the glyph for a message between servers, and whether the message is part of a write.
 fn shown(message: &Message) -> Option<(Sign, bool)> {
     match message {
         Message::Append { entries, .. } => {
@@ -217,7 +217,7 @@ fn why((heard, at, gone): Asked, logs: &Logs) -> String {
     }
 }
 
-/// People on the left, logs as rows, and copies on the right.
+/// Lays out the cluster: clients on the left, a row per server's log, and replication links on the right.
 fn board(n: u8, leader: u8, is_tall: bool) -> Board {
     let mut board = Board { is_tall, n_cards: if is_tall { N_CARDS.1 } else { N_CARDS.0 }, ..Board::default() };
     let (ana, ben, led) = (End::Person(0), End::Person(1), End::Server(leader));
@@ -281,7 +281,7 @@ fn board(n: u8, leader: u8, is_tall: bool) -> Board {
     board
 }
 
-/// All pairs of so many servers.
+/// Returns all unordered pairs of `n` servers.
 fn pairs(n: u8) -> impl Iterator<Item = (u8, u8)> {
     (0..n).flat_map(move |one| (one + 1..n).map(move |other| (one, other)))
 }

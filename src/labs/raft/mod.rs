@@ -1,8 +1,9 @@
-//! The Raft lab: a handful of rules, each of which can be taken away.
+//! The Raft lab: a Raft cluster whose safety rules can be disabled one at a time.
 //!
-//! `settings` are what a link carries. `run` puts it to the model. `moment` reads off a run what stands where at a
-//! time, and `picture` draws it: servers with their logs, and people with what they were told. `trials` are the
-//! thousand runs below it. `words` says what comes of it, `challenge` what goals ask; the rest is Yew.
+//! `settings` is the configuration in the URL, and `run` simulates it. `snapshot` extracts the cluster's state at the
+//! playhead, and `svg` renders it: servers with their logs, and clients with their responses. `live` is live mode, and
+//! `trials` shows the 1,000 fault-injection runs. `strings` has the UI strings and `challenge` the challenge
+//! conditions; `view` and `tabs` are the Yew components.
 
 mod challenge;
 mod live;
@@ -26,7 +27,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::RAFT;
 
-/// The lab's code.
+/// The lab's descriptor.
 pub const EXHIBIT: Exhibit = Exhibit {
     lab: LAB,
     keys: &lockable::<_, { n_lockable(RaftConfig::SETTINGS) }>(RaftConfig::SETTINGS),
@@ -47,13 +48,13 @@ pub const EXHIBIT: Exhibit = Exhibit {
 
 later! { pub static PICTURE: PictureQuery = raft_picture::raft_still(still); }
 
-/// The picture of a scenario, to look at.
+/// Renders a scenario as a static visualisation.
 fn still(shown: &PictureQuery) -> Html {
     crate::lab_kit::live::still::<RaftConfig>(shown)
         .unwrap_or_else(|| view::still(&RaftConfig::from_query(&shown.query).0, shown.room))
 }
 
-/// What can be hidden: the parts of the page by their class, each with its heading.
+/// The sections that an embed can hide, each with its CSS class and heading.
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
     ("beside", strings::RULES),

@@ -1,4 +1,4 @@
-//! The run of a configuration, and how long it was without a leader that could work.
+//! Runs and checks a Raft configuration, and computes its election statistics.
 
 use faultline_model::checks::{Property, one_leader};
 use faultline_model::counterexample::{Long, Question, Scope};
@@ -9,39 +9,39 @@ use faultline_model::tick::Tick;
 use super::settings::RaftConfig;
 use crate::lab_kit::sim::Experiment;
 
-/// What elections did in a run.
+/// Election statistics of a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Elections {
-    /// How many were won.
+    /// Number of elections won.
     pub n_won: usize,
-    /// How long nobody led who reached enough servers to commit anything.
+    /// Time with no leader that could reach a quorum.
     pub without_leader: Tick,
-    /// Writes that were confirmed and are gone.
+    /// Number of acknowledged writes that were lost.
     pub n_lost: usize,
 }
 
-/// How a promise can be broken under these settings.
+/// Builds the counterexample search for a property under these settings.
 pub fn question(config: &RaftConfig, property: Property) -> Question<Raft> {
     let question = Question::new(config.protocol(), config.setup(), config.servers, property);
-    // Between two steps of a long run leaders say once that they lead, and nobody stands by itself.
+    // Between two steps of the deep search, leaders send one heartbeat and no election timer fires.
     let beat = config.heartbeat.min(Tick(config.wait.0 - 1));
     let scope = Scope { special: 1, can_stand: true, ..question.scope };
     Question { scope, long: Some(Long::new(beat)), ..question }
 }
 
-/// Runs the cluster.
+/// Simulates the configuration and checks its guarantees.
 pub fn experiment(config: &RaftConfig) -> Experiment {
     let experiment = unjudged(config);
     judge(&experiment);
     experiment
 }
 
-/// The same, to be judged later.
+/// Simulates the configuration without checking it.
 pub fn unjudged(config: &RaftConfig) -> Experiment {
     Experiment::of(&config.protocol(), &config.setup(), config.servers)
 }
 
-/// Judges a run, also by what only leaders can break.
+/// Checks a run's guarantees, including the split-brain check.
 pub fn judge(experiment: &Experiment) {
     experiment.judged_also(|| vec![one_leader::judge(&*experiment.recording)]);
 }
@@ -75,7 +75,7 @@ mod tests {
 
     #[test]
     fn a_long_run_that_is_found_breaks_the_promise_in_the_lab() {
-        // The model's tests find it for these settings, in a time that only optimised code takes.
+        // The model's tests find this scenario by deep search, which is too slow for an unoptimised build.
         let steps = "69 partition r0 | r1 r2;120 write c0 r0 x=1;172 stand r1;249 heal;300 partition r1 | r0 r2;\
                      351 stand r0;445 crash r0;496 write c1 r1 x=2;548 heal";
         let breaks = |rules: &str| {

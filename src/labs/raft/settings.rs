@@ -1,4 +1,4 @@
-//! What a run of the lab depends on, a row a setting.
+//! The Raft lab's configuration and its mapping to URL parameters.
 
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::latency::Latency;
@@ -15,35 +15,33 @@ use crate::lab_kit::sim::live_params;
 use crate::lab_kit::sim::scenario::{self, Script, Scripted};
 use crate::platform::query_values::{Choices, millionths, n_clients, parse_latency, steps_pair};
 
-/// The most servers.
 const SERVERS_MAX: u8 = 7;
-/// How long a client waits for an answer.
 const PATIENCE: Tick = Tick(500_000);
-/// What happens unless the link says otherwise: the leader crashes, and who knows less asks for votes first.
+/// The default scenario: the leader crashes, and a server with an outdated log campaigns first.
 pub const STEPS: &str = "0 write c0 r0 x=1;20 write c0 r0 x=2;45 partition r0 | r2;50 write c0 r0 x=3;70 crash r0;\
                          80 stand r2;120 stand r1";
 
-/// The shortest and the longest heartbeat.
+/// Minimum and maximum heartbeat interval. The maximum also bounds the election timeout settings.
 const TIMES: (Tick, Tick) = (Tick(5_000), Tick(10_000_000));
 
 const BYSTANDER: Choices<Option<u8>> = &[("none", None), ("r0", Some(0)), ("r1", Some(1)), ("r2", Some(2))];
 
-/// The lab's configuration.
+/// The Raft lab's configuration.
 #[derive(Debug, Clone, PartialEq)]
 pub struct RaftConfig {
     /// 3 to [`SERVERS_MAX`].
     pub servers: u8,
     pub rules: Rules,
     pub has_pre_vote: bool,
-    /// A server that never stands for election by itself.
+    /// A server whose election timer never starts an election.
     pub bystander: Option<u8>,
     pub heartbeat: Tick,
-    /// How long a follower waits for a leader at least.
+    /// Minimum election timeout.
     pub wait: Tick,
-    /// How much longer it may wait, by chance.
+    /// Maximum random extension of the election timeout.
     pub spread: Tick,
     pub latency: Latency,
-    /// In percent.
+    /// Message loss in per cent.
     pub loss: Decimal,
     pub script: Script,
 }
@@ -66,7 +64,7 @@ impl Default for RaftConfig {
 }
 
 impl RaftConfig {
-    /// The protocol with these settings.
+    /// Returns the protocol configuration.
     pub fn protocol(&self) -> Raft {
         Raft {
             n: self.servers,
@@ -78,13 +76,13 @@ impl RaftConfig {
         }
     }
 
-    /// The cluster of the thousand runs, which have steps of their own.
+    /// Returns the setup for the fault-injection trials, which supply their own steps.
     pub fn for_trials(&self) -> Setup {
         let script = Script { seed: 0, steps: trials::steps(0, self.servers), ..Script::of("") };
         Setup { steps: Vec::new(), ..RaftConfig { script, ..self.clone() }.setup() }
     }
 
-    /// The cluster and what happens to it.
+    /// Returns the simulator setup, including the scenario's steps.
     pub fn setup(&self) -> Setup {
         let network =
             NetworkSetup { latency: self.latency, loss_ppm: millionths(self.loss), ..NetworkSetup::default() };
@@ -95,7 +93,7 @@ impl RaftConfig {
             network,
             patience: PATIENCE,
             routing: Routing::Own,
-            // An election after the last step, and what follows from it.
+            // Leave time for an election after the last step, and for its consequences.
             settle: self.wait + self.spread + Tick(100_000),
             steps: self.script.steps.clone(),
             ..Setup::default()
@@ -118,14 +116,15 @@ impl Scripted for RaftConfig {
         self.servers
     }
 
-    /// A run of one's own is met at its end, the default one when the write is safe and its leader still there.
+    /// Opens a custom run at its end, and the default run just after the write is committed and before its leader
+    /// crashes.
     fn opening(&self, end: Tick) -> Tick {
         let is_default = steps_pair(&self.script.steps, STEPS).is_none();
         if is_default { Tick(69_000) } else { end }
     }
 }
 
-/// The row of a rule.
+/// Defines the on/off setting for a safety rule.
 macro_rules! rule {
     ($key:literal, $label:expr, $rule:ident) => {
         row(

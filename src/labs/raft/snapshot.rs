@@ -1,4 +1,4 @@
-//! What stands where at a time: each server with its log, and what people were told.
+//! The state that the Raft visualisation shows at one instant: each server's log and each client's latest response.
 
 use faultline_model::history::{Command, Operation, Outcome};
 use faultline_model::ids::{Endpoint, OpId};
@@ -12,10 +12,10 @@ use super::strings;
 use crate::viz::avatar::Mood;
 use crate::viz::cluster::state::ClusterState;
 
-/// How long what a server says in an election is to be read.
+/// How long a server's election message stays visible.
 const SAID_FOR: Tick = Tick(200_000);
 
-/// The cluster at a time.
+/// The cluster's state at one instant.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Moment {
     pub servers: Vec<Server>,
@@ -28,38 +28,38 @@ pub struct Server {
     pub leads: bool,
     pub term: u16,
     pub log: Vec<Card>,
-    /// How many of them it knows to be committed.
+    /// The commit index.
     pub n_committed: usize,
-    /// What it had to discard though its client had been told that it is done, with the index from 1.
+    /// Acknowledged entries that it had to discard, each with its index from 1.
     pub lost: Vec<(usize, Card)>,
-    /// What it says in an election.
+    /// Its speech bubble during an election.
     pub says: Option<String>,
-    /// The servers that it cannot reach.
+    /// The servers from which it is partitioned.
     pub cut_from: Vec<u8>,
 }
 
-/// An entry.
+/// A log entry as displayed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Card {
     pub op: OpId,
-    /// What the key holds after it; `?` for a read.
+    /// The value written, or `?` for a read.
     pub text: String,
     pub term: u16,
 }
 
-/// Somebody who asks.
+/// A client as displayed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Person {
     pub client: u8,
     pub mood: Mood,
-    /// `Saved`, with the value.
+    /// Its speech bubble: a verb such as `Saved`, and the value.
     pub says: Option<(&'static str, String)>,
-    /// Whether what was confirmed is in no log any more that anybody can go on with.
+    /// Whether one of its acknowledged writes is missing from every surviving log.
     pub is_gone: bool,
 }
 
 impl Server {
-    /// Whether an election can start here.
+    /// Returns whether this server can start an election.
     pub fn may_stand(&self) -> bool {
         self.is_up && !self.leads
     }
@@ -120,7 +120,7 @@ fn is_confirmed(operations: &[Operation], op: OpId) -> bool {
     operations.get(op.0 as usize).is_some_and(|it| it.action.is_write() && it.outcome.is_done())
 }
 
-/// What a server says aloud.
+/// Returns a server's speech bubble for an election note.
 fn spoken(note: &Note) -> Option<String> {
     Some(match note {
         Note::Wonders { .. } => strings::WONDERS.to_owned(),
@@ -136,8 +136,8 @@ fn spoken(note: &Note) -> Option<String> {
     })
 }
 
-/// What somebody was told last, or what was taken back. `logs` are those of the servers that are up, and those that
-/// everybody waits for.
+/// Builds a client's view from its latest operation, or from a lost write if it has one. `logs` are those of the live
+/// servers and of the crashed ones that could still be elected.
 fn person(run: &Run<Raft>, logs: &[&Replica], client: u8) -> Person {
     let operations = &run.trace.operations;
     let is_held = |op: OpId| logs.iter().any(|replica| replica.entries().iter().any(|entry| entry.op == op));

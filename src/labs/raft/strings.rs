@@ -1,4 +1,4 @@
-//! The lab's labels and sentences.
+//! UI strings of the Raft lab.
 
 use faultline_model::ids::Endpoint;
 use faultline_model::maths::confidence::Share;
@@ -48,7 +48,7 @@ pub const OPEN_LOST: &str = "Watch one that lost";
 pub const WORK: Words =
     Words { doing: "Running …", stopped: "Stopped: not all runs are done.", stop: "Stop", go_on: "Go on" };
 
-// What servers say.
+// Servers' speech bubbles.
 pub const WONDERS: &str = "Could I win?";
 pub const STANDS: &str = "Vote for me?";
 pub const OLD_TERM: &str = "No. Too late.";
@@ -57,7 +57,7 @@ pub const HAS_MORE: &str = "No. I have more.";
 pub const HEARS_LEADER: &str = "No. We have a leader.";
 pub const LEADS: &str = "leads";
 
-// What people say.
+// Clients' speech bubbles.
 pub const WRITES: &str = "Write";
 pub const SAVED: &str = "Saved";
 pub const READS: &str = "Read";
@@ -81,7 +81,7 @@ pub fn term(term: u16) -> String {
     format!("term {term}")
 }
 
-/// Which of the other servers one is cut off from, in a few letters.
+/// Returns a short label for the servers from which one is partitioned.
 pub fn cut_from(others: &[u8], n_others: usize) -> String {
     match others {
         _ if others.len() == n_others => "cut off".to_owned(),
@@ -100,7 +100,7 @@ pub fn bystander(server: Option<u8>) -> &'static str {
     }
 }
 
-/// A server in a sentence: `A leads in term 1 and holds 1, 2, 3`.
+/// Describes a server: `A leads in term 1, holds 1, 2, 3`.
 pub fn server(at: usize, server: &Server) -> String {
     let name = letter(at as u8);
     let is = match (server.is_up, server.leads) {
@@ -116,7 +116,7 @@ pub fn server(at: usize, server: &Server) -> String {
     format!("{name} {is}{cut}, holds {held}{says}")
 }
 
-/// Somebody in a sentence: `Ana: Saved 3, it is gone`.
+/// Describes a client: `Ana: Saved 3, it is gone`.
 pub fn person(person: &Person) -> String {
     let gone = if person.is_gone { format!(", {IS_GONE}") } else { String::new() };
     match &person.says {
@@ -125,14 +125,15 @@ pub fn person(person: &Person) -> String {
     }
 }
 
-/// The whole picture, for who does not see it.
+/// Returns the visualisation's text alternative for screen readers.
 pub fn picture(moment: &Moment) -> String {
     let servers = moment.servers.iter().enumerate().map(|(at, one)| server(at, one));
     let people = moment.people.iter().filter(|person| person.says.is_some()).map(person);
     servers.chain(people).collect::<Vec<_>>().join(". ") + "."
 }
 
-/// What came of the thousand runs, with the interval: `Confirmed writes were lost in 64 % of 1,000 runs (61 to 67 %)`.
+/// Summarises the trials with a 95% confidence interval: `Confirmed writes were lost in 64 % of 1,000 runs (61 to 67
+/// %)`.
 pub fn lost_runs(share: Share) -> String {
     if share.hits == 0 {
         return "Nothing confirmed was lost in 1,000 runs".to_owned();
@@ -142,13 +143,13 @@ pub fn lost_runs(share: Share) -> String {
     format!("Confirmed writes were lost in {value} % of 1,000 runs ({low} to {high} %)")
 }
 
-/// A share in percent: with a decimal where a whole number says little.
+/// Formats a fraction as a percentage, with one decimal below 10% and from 99%.
 fn percent(share: f64) -> String {
     let is_near_an_end = !(0.1..0.99).contains(&share);
     fixed(share * 100.0, is_near_an_end.into())
 }
 
-/// How long a commit waits for followers, if answers take exponential times; the rest is as closed forms say.
+/// Describes the expected commit latency from the closed form, assuming exponential round-trip times.
 pub fn commit_takes(config: &RaftConfig) -> String {
     let n = config.servers;
     let round = 2.0 * config.latency.mean_ms(Leg::Write, false);
@@ -161,7 +162,7 @@ pub fn commit_takes(config: &RaftConfig) -> String {
     )
 }
 
-/// How likely the first election succeeds at once.
+/// Describes the probability that the first election has a single candidate.
 pub fn first_try(config: &RaftConfig) -> String {
     let question = match config.latency {
         Latency::Constant(way) => way,
@@ -175,7 +176,7 @@ pub fn first_try(config: &RaftConfig) -> String {
     )
 }
 
-/// The outcome as lines of text; what evidence is held against.
+/// Returns the run's plain-text report, against which cited evidence is checked.
 pub fn report(config: &RaftConfig, experiment: &Experiment) -> String {
     let Elections { n_won, without_leader, .. } = Elections::of(config, experiment);
     let mut lines = vec![format!("Servers: {}", config.servers)];
@@ -186,13 +187,13 @@ pub fn report(config: &RaftConfig, experiment: &Experiment) -> String {
     lines.join("\n")
 }
 
-// What the conditions of challenges ask.
+// Labels of challenge conditions.
 
 pub const GOAL_LOST: &str = "Confirmed writes lost";
 pub const GOAL_ELECTIONS: &str = "Elections won";
 pub const GOAL_WITHOUT: &str = "Without a leader that reaches a majority, in ms";
 pub const GOAL_WRITES: &str = "Writes confirmed";
-/// That all rules hold but one.
+/// Labels the condition that only this safety rule is disabled.
 pub fn goal_missing(label: &str) -> String {
     format!("Only this rule is taken away: {label}")
 }

@@ -1,8 +1,8 @@
-//! The picture of a moment: people on the left, and a row for each server with its log. Messages go up and down between
-//! the two.
+//! SVG rendering of a Raft snapshot: clients on the left and one row per server with its log. Messages travel
+//! vertically between the two.
 //!
-//! A card is an entry: its value large, its term small. The line below the cards ends where the server knows them
-//! committed. A card that a client had been told is safe, and that is gone, lies below its place, torn off.
+//! Each log entry is a card with its value and, in small type, its term. A line under the cards extends to the server's
+//! commit index. A lost acknowledged entry is drawn torn off below its slot.
 
 use faultline_model::ids::Endpoint;
 use yew::prelude::*;
@@ -13,27 +13,27 @@ use crate::viz::avatar::{Mood, face};
 use crate::viz::cluster::controls::Desk;
 use crate::viz::cluster::layout::{Layout, Place, Size};
 
-/// The size of the smallest letters: the term in the corner of a card.
+/// The smallest font size, used for the term in the corner of a card.
 const TERM: i32 = 13;
 
-/// Where things stand, in units of the picture.
+/// Positions and sizes in SVG user units.
 #[derive(Debug, Clone, Copy)]
 struct Plan {
     is_tall: bool,
     size: (i32, i32),
-    /// The first server's middle, and the way to the next one.
+    /// The y of the first server's centre. `pitch` is the distance between rows.
     first: i32,
     pitch: i32,
-    /// Where messages between servers go up and down.
+    /// The x of the lane for messages between servers.
     lane: i32,
-    /// The box of a server: its middle, and half its width and height.
+    /// A server's box: centre x, half width and half height.
     server: (i32, i32, i32),
-    /// A card, the middle of the first one, and the way to the next.
+    /// A card's size. `slot` is the x of the first card's centre and the distance between cards.
     card: i32,
     slot: (i32, i32),
-    /// How many entries are shown, the last ones.
+    /// Number of entries shown, counted from the end of the log.
     n_slots: usize,
-    /// Where a server's words begin.
+    /// The x at which a server's speech bubble starts.
     says: i32,
 }
 
@@ -64,7 +64,7 @@ impl Plan {
         self.slot.0 + self.slot.1 * nth as i32
     }
 
-    /// The middle of the nth face, of `n` that are shown.
+    /// Returns the centre of the `nth` of `n` visible clients.
     fn face(&self, (nth, n): (i32, i32)) -> (i32, i32) {
         match self.is_tall {
             true => (nth * 195 + 34, 46),
@@ -73,7 +73,7 @@ impl Plan {
     }
 }
 
-/// Where everybody stands in the picture, and where their messages go: between servers on a lane beside them.
+/// Lays out the servers and clients, and the ports of their messages.
 pub fn layout(moment: &Moment, is_tall: bool) -> Layout {
     let plan = Plan::new(moment.servers.len(), is_tall);
     let people = shown(&moment.people, is_tall);
@@ -84,7 +84,7 @@ pub fn layout(moment: &Moment, is_tall: bool) -> Layout {
     };
     let client = |person: &Person| {
         let nth = people.iter().position(|shown| shown.client == person.client);
-        // Who finds no room in the picture is somewhere above it.
+        // Clients that do not fit are placed above the visualisation.
         let (x, y) = nth.map_or((plan.lane, 0), |nth| plan.face((nth as i32, people.len() as i32)));
         let port = if is_tall { 0 } else { 44 };
         Place { endpoint: Endpoint::Client(person.client), x, y, half_width: 20, half_height: 30, port }
@@ -94,7 +94,7 @@ pub fn layout(moment: &Moment, is_tall: bool) -> Layout {
     Layout { size: Size { width, height }, places, n_replicas: moment.servers.len() as u8, frames: Vec::new() }
 }
 
-/// Draws it; what is chosen at the desk is marked.
+/// Renders the snapshot and highlights the current selection.
 pub fn picture(moment: &Moment, is_tall: bool, desk: &Desk) -> Html {
     let plan = Plan::new(moment.servers.len(), is_tall);
     let longest = moment.servers.iter().map(|server| server.log.len()).max().unwrap_or_default();
@@ -112,14 +112,14 @@ pub fn picture(moment: &Moment, is_tall: bool, desk: &Desk) -> Html {
     }
 }
 
-/// The line that draws a cut.
+/// Renders the line that the user drags to create a partition.
 fn cut_line(desk: &Desk) -> Html {
     let line = desk.cut().and_then(|cut| cut.line);
     let d = line.map_or_else(String::new, |[(x0, y0), (x1, y1)]| format!("M{x0} {y0}L{x1} {y1}"));
     html! { <g class="links"><path class="drawn" {d} /></g> }
 }
 
-/// Those who find room, first of all who has lost something.
+/// Returns the clients that fit, preferring those that lost a write.
 fn shown(people: &[Person], is_tall: bool) -> Vec<&Person> {
     let mut shown: Vec<&Person> = people.iter().collect();
     shown.sort_by_key(|person| !person.is_gone);
@@ -152,7 +152,7 @@ fn row(plan: &Plan, servers: &[Server], (at, first): (usize, usize), desk: &Desk
     }
 }
 
-/// The line below what is known to be committed.
+/// Returns the path of the line under the committed entries.
 fn known(plan: &Plan, n: usize, y: i32) -> String {
     let (half, y) = (plan.card / 2, y + plan.card / 2 + if plan.is_tall { 5 } else { 8 });
     if n == 0 { String::new() } else { format!("M{} {y}H{}", plan.slot(0) - half, plan.slot(n - 1) + half) }
@@ -167,7 +167,7 @@ fn cell(plan: &Plan, class: &'static str, (x, y): (i32, i32)) -> Html {
 
 fn card(plan: &Plan, card: &Card, class: &'static str, at: (i32, i32)) -> Html {
     let (size, letters) = (plan.card, card.text.chars().count() as i32);
-    // Beside the term there is less room for the value.
+    // The term label leaves less space for the value.
     let letter = (size * 7 / 10).min((size * 17 / 10 - if letters > 1 { TERM } else { 0 }) / letters.max(1));
     html! {
         <g key={card.op.to_string()} class={class} transform={format!("translate({} {})", at.0, at.1)}>
@@ -179,7 +179,7 @@ fn card(plan: &Plan, card: &Card, class: &'static str, at: (i32, i32)) -> Html {
     }
 }
 
-/// A card that was torn off.
+/// Renders a lost entry as a torn-off card.
 fn fallen(plan: &Plan, held: &Card, (x, y): (i32, i32)) -> Html {
     let small = Plan { card: plan.card * 7 / 10, ..*plan };
     let at = (x + plan.card / 3, y + plan.card * 9 / 10);
@@ -191,7 +191,7 @@ fn text(class: &'static str, (x, y): (i32, i32), size: i32, text: impl Into<Attr
     html! { <text {class} x={x.to_string()} y={y.to_string()} font-size={size.to_string()}>{ text }</text> }
 }
 
-/// The server: its name, its term, whether it leads, is down or cut off.
+/// Renders a server's box with its name, term and status.
 fn machine(plan: &Plan, server: &Server, (at, n_others): (usize, usize), y: i32) -> Html {
     let (x, half_width, half_height) = plan.server;
     let (left, right, top) = (x - half_width, x + half_width, y - half_height);
@@ -211,7 +211,7 @@ fn machine(plan: &Plan, server: &Server, (at, n_others): (usize, usize), y: i32)
     if !server.cut_from.is_empty() {
         lines.push(("cut", strings::cut_from(&server.cut_from, n_others)));
     }
-    // Who leads has a frame too, so what is cut matters most where there is little room.
+    // The leader also has a frame, so the partition label takes priority when space is short.
     let n_max = ((2 * half_height - 4) / step).max(1) as usize;
     if lines.len() > n_max {
         lines.retain(|(class, _)| *class != "soft");
@@ -233,7 +233,7 @@ fn machine(plan: &Plan, server: &Server, (at, n_others): (usize, usize), y: i32)
     }
 }
 
-/// What a server says to the others; a line for each sentence where there is little room.
+/// Renders a server's speech bubble, with one line per sentence on narrow screens.
 fn says(plan: &Plan, server: &Server, y: i32) -> Html {
     let Some(speech) = &server.says else { return Html::default() };
     let size = if plan.is_tall { 13 } else { 18 };
@@ -273,7 +273,7 @@ fn person(plan: &Plan, who: &Person, (nth, n): (i32, i32), desk: &Desk) -> Html 
     }
 }
 
-/// What somebody asked or was told.
+/// Renders a client's request or response bubble.
 fn bubble(plan: &Plan, who: &Person, (x, y, width, first): (i32, i32, i32, i32)) -> Html {
     let Some((verb, value)) = &who.says else { return Html::default() };
     let size = first * 2 / 5;

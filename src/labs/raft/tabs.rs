@@ -1,5 +1,4 @@
-//! What is fetched once the picture stands: the thousand runs, what can be done to a server, and all that the lab
-//! offers below.
+//! The lazy-loaded parts of the Raft lab: guarantees, fault-injection trials, the action menu and the tabs.
 
 use faultline_model::history::Command;
 use faultline_model::scenario::Action;
@@ -30,18 +29,18 @@ type RaftScene = Scene<RaftConfig>;
 
 later! { static SEARCH: Quest<RaftConfig> = raft_search::raft_search(look); }
 
-/// The promises in a line, each with a way to see it broken.
+/// Renders the guarantees, each with a button that searches for a counterexample.
 pub fn promises(scene: &RaftScene) -> Html {
     run::judge(&scene.systems[0].experiment);
     breakable_promises(scene, &SEARCH)
 }
 
-/// Looks for a run that breaks a promise.
+/// Renders the counterexample search.
 fn look(quest: &Quest<RaftConfig>) -> Html {
     search(quest, run::question(quest.scene.config(), quest.property))
 }
 
-/// The thousand runs.
+/// Renders the fault-injection trials.
 pub fn trials(scene: &RaftScene) -> Html {
     let session = scene.session.clone();
     once_running(|| html! { <Runs {session} /> })
@@ -52,13 +51,13 @@ static PANELS: Panels<RaftScene> = Panels {
     report: |scene| strings::report(scene.config(), &scene.systems[0].experiment),
 };
 
-/// All that the lab offers.
+/// Renders the lab's tabs.
 pub fn drawers(scene: &RaftScene) -> Html {
     run::judge(&scene.systems[0].experiment);
     scene.drawers(scene.clone(), &PANELS)
 }
 
-/// What is chosen less often.
+/// Renders the tab of advanced settings.
 fn settings(scene: &RaftScene) -> Html {
     let session = &scene.session;
     let elections = fields(session, "", &["wait", "spread", "beat", "prevote", "never", "own"]);
@@ -77,7 +76,7 @@ fn marked(scene: &RaftScene) -> Html {
     challenges(super::LAB.id, |name, value| condition(name, value, config, experiment))
 }
 
-/// What can be done to the cluster at the playhead.
+/// Renders the menu of actions on the selection at the playhead.
 pub fn deeds(scene: &RaftScene) -> Html {
     let key = ours("x");
     let asks = [
@@ -100,7 +99,7 @@ pub fn deeds(scene: &RaftScene) -> Html {
     scene.deeds_at(&offers, &|chosen| place_in(&layout, &system.film, chosen, at), stand)
 }
 
-/// Has the election timer of a server run out.
+/// Renders the button that fires a server's election timer.
 fn stand(scene: &RaftScene, replica: u8) -> Html {
     let (session, playhead) = (scene.session.clone(), scene.playhead.clone());
     let onclick = Callback::from(move |_| {

@@ -1,4 +1,4 @@
-//! The thousand runs below the picture: a dot for each, and a stroke where something was lost that had been confirmed.
+//! The panel of 1,000 fault-injection trials: a dot for each run, or a stroke if it lost an acknowledged write.
 
 use std::fmt::Write;
 use std::rc::Rc;
@@ -15,7 +15,7 @@ use crate::lab_kit::sim::scenario::Scripted;
 use crate::platform::jobs::{self, use_work};
 use crate::ui::widgets::{button, changing, hint};
 
-/// The marks in a row, and the way from one to the next.
+/// Marks per row. `STEP` is the distance between marks.
 const COLUMNS: u32 = 100;
 const STEP: u32 = 8;
 
@@ -24,14 +24,14 @@ pub struct RunsProps {
     pub session: Session<RaftConfig>,
 }
 
-/// The runs depend on the settings alone, and not on the rest of a visit.
+/// Compares only the configuration, because the trials do not depend on the rest of the session.
 impl PartialEq for RunsProps {
     fn eq(&self, other: &Self) -> bool {
         self.session.config == other.session.config
     }
 }
 
-/// The runs under the present settings, whatever the steps. A button opens one that lost something.
+/// Runs the trials for the current settings, ignoring the scenario's steps. A button opens a run that lost a write.
 #[component]
 pub fn Runs(RunsProps { session }: &RunsProps) -> Html {
     let config = &session.config;
@@ -68,7 +68,7 @@ pub fn Runs(RunsProps { session }: &RunsProps) -> Html {
     }
 }
 
-/// The next run that lost something, after the one that is shown.
+/// Returns the seed of the next losing run after the one shown, wrapping around.
 fn next(lost: &Rc<Vec<u32>>, config: &RaftConfig) -> Option<u32> {
     let shown = config.script().seed;
     let is_shown = u32::try_from(shown).is_ok_and(|seed| steps(seed, config.servers) == config.script().steps);

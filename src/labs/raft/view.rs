@@ -1,4 +1,4 @@
-//! The lab's page: the servers with their logs first, the rules beside them, everything else below.
+//! The Raft lab's page: the servers and their logs, the safety rules beside them, and the tabs below.
 
 use yew::prelude::*;
 
@@ -28,12 +28,13 @@ later! { static PROMISES: RaftScene = raft_below::raft_promises(tabs::promises);
 later! { static TRIALS: RaftScene = raft_below::raft_trials(tabs::trials); }
 later! { static DRAWERS: RaftScene = raft_below::raft_drawers(tabs::drawers); }
 
-/// The rules beside the picture. The last one only matters in a case that takes four terms.
+/// The safety rules shown beside the visualisation. The own-term rule is left out, because it matters only in a case
+/// that takes four terms.
 const RULES: &[&str] = &["newest", "first", "log", "vote", "match", "majority"];
 
 later! { static LIVING: Session<RaftConfig> = raft_living::raft_living(live::page); }
 
-/// The lab: a run that ends, or one in which people go on and on.
+/// The Raft lab, in replay mode or live mode.
 #[component]
 pub fn RaftLab() -> Html {
     use_run(&LIVING, |session| html! { <Staged {session} /> })
@@ -61,7 +62,7 @@ fn Staged(Visit { session }: &Visit<RaftConfig>) -> Html {
     })
 }
 
-/// The picture with its messages, where things can be chosen by click, and the menu of what was chosen.
+/// Renders the visualisation with its animated messages, click selection and the selection's action menu.
 fn stage(scene: &RaftScene, menu: Html) -> Html {
     let (playhead, system) = (&scene.playhead, &scene.systems[0]);
     let (desk, is_tall) = (scene.desk(system), scene.frame.room.is_narrow);
@@ -86,7 +87,7 @@ fn system(config: RaftConfig) -> System {
     System::with(super::LAB.title, experiment, RAFT, std::rc::Rc::new(move |at| held_at(&protocol, &setup, at)))
 }
 
-/// The picture of a scenario, to look at.
+/// Renders a scenario as a static visualisation.
 pub fn still(config: &RaftConfig, room: Room) -> Html {
     let at = match config.script().at {
         Some(at) => at,

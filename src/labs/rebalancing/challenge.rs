@@ -1,4 +1,5 @@
-//! Goals that the page marks: enough nodes, little moved, evenly, in time, and small tables.
+//! Challenge conditions of the rebalancing lab: cluster size, data moved, load balance, duration and routing-table
+//! size.
 
 use faultline_model::decimal::Decimal;
 use faultline_model::placement::rebalance::{Cost, Stage, State};
@@ -11,7 +12,8 @@ use crate::lab_kit::challenges::Condition;
 use crate::platform::query_values::choice_word;
 use crate::ui::format::grouped;
 
-/// Marks one condition, under the scheme that is drawn; none that this lab does not know.
+/// Evaluates one challenge condition for the selected scheme. Returns `None` if its name is unknown or its value is
+/// invalid.
 pub fn condition(name: &str, value: &str, config: &RebalancingConfig, run: &RebalancingRun) -> Option<Condition> {
     let side = run.side(config.kind);
     let (stages, end) = (side.stages(), side.end());
@@ -56,7 +58,7 @@ pub fn condition(name: &str, value: &str, config: &RebalancingConfig, run: &Reba
     Some(Condition { words, is_met })
 }
 
-/// A decimal in parts of one.
+/// Parses a decimal as a whole number of units of 1/`parts`.
 fn scaled(text: &str, parts: u64) -> Option<u64> {
     let number: Decimal = text.parse().ok()?;
     Some((u128::from(number.digits()) * u128::from(parts) / number.unit()) as u64)

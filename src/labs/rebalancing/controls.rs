@@ -1,4 +1,4 @@
-//! Which settings stand together: the scheme and its size, the rest, and what is done to the cluster.
+//! Controls of the rebalancing lab: the partitioning scheme, further settings, and the buttons that change the cluster.
 
 use std::rc::Rc;
 
@@ -16,7 +16,7 @@ use crate::ui::widgets::{select, tool};
 
 type Rebalancing = Session<RebalancingConfig>;
 
-/// The scheme and what it depends on.
+/// Renders the main controls: the scheme and its parameters.
 pub fn settings(session: &Rebalancing) -> Html {
     html! {
         <div class="fields">
@@ -28,7 +28,7 @@ pub fn settings(session: &Rebalancing) -> Html {
     }
 }
 
-/// What the scheme that is drawn has of its own; a scheme without a setting keeps the place.
+/// Renders the selected scheme's own parameter, or a placeholder note if it has none.
 fn own(session: &Rebalancing) -> Html {
     match session.config.kind {
         Kind::Ring => field(session, "v"),
@@ -41,7 +41,7 @@ fn own(session: &Rebalancing) -> Html {
     }
 }
 
-/// The rest: how much data, how fast, how powerful, and the luck of it.
+/// Renders the remaining settings: data volume, bandwidth, node weights, key count and seed.
 pub fn more(session: &Rebalancing) -> Html {
     html! {
         <div class="fields">
@@ -54,7 +54,7 @@ pub fn more(session: &Rebalancing) -> Html {
     }
 }
 
-/// The number of keys as text: the slider only stops at some numbers.
+/// Renders a text field for the number of keys, since the slider only offers some values.
 fn keys_text(session: &Rebalancing) -> Html {
     let parse = |text: &str| parse_whole(text, 1, N_KEYS_MAX);
     let read: Read = Rc::new(move |text: &str| parse(text).map(|n| n.to_string()).map_err(sentence));
@@ -70,7 +70,7 @@ fn keys_text(session: &Rebalancing) -> Html {
     html! { <TextField id="keys-text" label={strings::KEYS_TEXT} {value} {read} {on_give} chars_max=12 /> }
 }
 
-/// The server that the buttons remove or fail.
+/// Renders the selector for the node to remove or fail.
 fn node_choice(session: &Rebalancing, left: &[u16]) -> Html {
     let options = left.iter().map(|node| (node.to_string(), letters(*node))).collect();
     let on_select = {
@@ -84,7 +84,7 @@ fn node_choice(session: &Rebalancing, left: &[u16]) -> Html {
     select(strings::NODE, options, &session.config.node.to_string(), on_select)
 }
 
-/// What can be done to the cluster: each is appended to the changes.
+/// Renders the action buttons. Each appends a change to the scenario.
 pub fn deeds(session: &Rebalancing) -> Html {
     let (node, left) = (session.config.node, session.config.left());
     let deed = |name: &'static str, change: Change| {

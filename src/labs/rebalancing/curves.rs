@@ -1,4 +1,4 @@
-//! The sampled curves beside their closed forms, and one token a node beside many.
+//! Charts of sampled results next to their closed forms, and a table comparing token (virtual node) counts.
 
 use faultline_model::maths::placement::{hash_cv, ring_cv, ring_max_share};
 use yew::prelude::*;
@@ -10,7 +10,7 @@ use crate::ui::table::{Row, head, row, table};
 use crate::ui::widgets::{hint, panel};
 use crate::viz::chart::{Axis, Chart, Series, chart};
 
-/// The share that moves when one more node joins, by how many there were.
+/// Renders the share of keys that move when one node joins, against the cluster size.
 pub fn moved(curves: Option<&Curves>, is_narrow: bool) -> Html {
     let Some(curves) = curves.filter(|curves| !curves.moved.is_empty()) else {
         return panel("moved-curve", strings::MOVED_CURVE, vec![hint(strings::SAMPLING)]);
@@ -48,7 +48,7 @@ pub fn moved(curves: Option<&Curves>, is_narrow: bool) -> Html {
     panel("moved-curve", strings::MOVED_CURVE, vec![chart(&drawn), hint(strings::CURVE_HINT)])
 }
 
-/// How even a ring is, by its virtual nodes.
+/// Renders the load imbalance of a hash ring against its number of virtual nodes.
 pub fn even(config: &RebalancingConfig, curves: Option<&Curves>, is_narrow: bool) -> Html {
     let Some(curves) = curves.filter(|curves| !curves.even.is_empty()) else {
         return panel("even-curve", strings::EVEN_CURVE, vec![hint(strings::SAMPLING)]);
@@ -91,7 +91,7 @@ pub fn even(config: &RebalancingConfig, curves: Option<&Curves>, is_narrow: bool
     )
 }
 
-/// The same change with one token a node, and with many.
+/// Renders the effect of the current change for several numbers of tokens per node.
 pub fn tokens(config: &RebalancingConfig, curves: Option<&Curves>) -> Html {
     let rows = curves.map(|curves| curves.tokens.as_slice()).unwrap_or_default().iter().filter_map(|(v, outcome)| {
         let (stage, after) = (outcome.stages.get(config.at)?, outcome.states.get(config.at + 1)?);

@@ -1,8 +1,8 @@
-//! Ana's photos, a row for each server: by their number on the left, under the scheme that is shown on the right. What
-//! a change moves is filled.
+//! Shows which keys a change moves, as Ana's photos in one row per server: hash mod N on the left and the selected
+//! scheme on the right. Moved photos are filled.
 //!
-//! Few photos are drawn, as evenly over all places as keys would be in the long run. Where they lie is asked of the
-//! model.
+//! Only a few keys are drawn, spaced evenly over the hash space to show the long-run behaviour. The model determines
+//! their owners.
 
 use faultline_model::placement::rebalance::State;
 use faultline_model::placement::ring::letters;
@@ -15,34 +15,35 @@ use crate::ui::widgets::nothing;
 use crate::viz::avatar::{Mood, Speaker, person, says};
 use crate::viz::primitives::{machine_of_lines, squares, text};
 
-/// With more servers the rows cannot be told apart.
+/// With more servers, the rows are too small to read.
 const SERVERS_MAX: usize = 13;
-/// So many photos are a server's fair share, once the change is done.
+/// Photos per server when evenly distributed over the larger of the two clusters.
 const EACH: usize = 10;
-/// From one in so many photos on it is too much to move.
+/// Moving more than one in this many photos counts as too much.
 const MANY: usize = 3;
-/// A photo by which the left side is explained.
+/// Number of the photo in the worked example of hash mod N.
 const EXAMPLE: u64 = 23;
 
-/// Where the photos lie.
+/// Placement of the sample keys after a change.
 #[derive(Debug, PartialEq, Eq)]
 struct Photos {
-    /// All servers, with whether each is there before and after the change.
+    /// Each server's id, and whether it is in the cluster before and after the change.
     servers: Vec<(u16, [bool; 2])>,
-    /// For each server how many photos stay there, and how many come.
+    /// For each server, the number of photos that stay and that arrive.
     rows: Vec<[usize; 2]>,
     n: usize,
     n_moved: usize,
 }
 
-/// Where things stand, in units of the picture.
+/// Dimensions of one layout, in SVG units.
 struct Frame {
     is_tall: bool,
     size: [i32; 2],
-    /// The upper left corner of each side, and how wide it is.
+    /// Top left corner of each half. `side` is the width of a half.
     sides: [[i32; 2]; 2],
     side: i32,
-    /// Above the rows, for the people; how far the rows are apart at most, and how high all of them are.
+    /// Height of the header with the avatar. `row` is the maximum row height, and `rows` the height of all rows
+    /// together.
     head: i32,
     row: i32,
     rows: i32,
@@ -70,7 +71,7 @@ const TALL: Frame = Frame {
     letters: 13,
 };
 
-/// The picture of a change. With very many servers there is none.
+/// Renders the selected change, or nothing if there are too many servers.
 pub fn photos(config: &RebalancingConfig, run: &RebalancingRun, is_narrow: bool) -> Html {
     let frame = if is_narrow { &TALL } else { &WIDE };
     let Some(numbered) = Photos::of(config, run.side(Kind::ModN)) else { return nothing() };
@@ -93,7 +94,7 @@ pub fn photos(config: &RebalancingConfig, run: &RebalancingRun, is_narrow: bool)
 }
 
 impl Photos {
-    /// None where there are too many servers, or the scheme refuses the change.
+    /// Returns `None` if there are too many servers or the scheme rejects the change.
     fn of(config: &RebalancingConfig, side: &Side) -> Option<Photos> {
         let outcome = side.outcome.as_ref().ok()?;
         let before = outcome.states.get(config.at)?;
@@ -127,7 +128,7 @@ impl Photos {
     }
 }
 
-/// The hash of a photo: its number where that is divided, and else the middle of its part of all hashes.
+/// Returns a sample key's hash: its index for hash mod N, otherwise the midpoint of its equal share of the hash space.
 fn place_of(nth: usize, n: usize, kind: Kind) -> u64 {
     match kind {
         Kind::ModN => nth as u64,
@@ -136,7 +137,7 @@ fn place_of(nth: usize, n: usize, kind: Kind) -> u64 {
 }
 
 impl Frame {
-    /// The photos of one side, and who moves them.
+    /// Renders one half: the rows of photos and the avatar that comments on them.
     fn rows(&self, at: usize, kind: Kind, photos: &Photos) -> Html {
         let Frame { is_tall, side, head, rows, letters: size, .. } = *self;
         let [left, top] = self.sides[at];
@@ -176,7 +177,7 @@ impl Frame {
         };
         let scale = if is_tall { "0.56" } else { "0.9" };
         let [x, bubble] = if is_tall { [left + 22, left + 113] } else { [left + 40, left + 204] };
-        // On a phone below what is said.
+        // On a phone, the caption goes below the speech bubble.
         let how = if is_tall { top + head - 8 } else { top + size };
         let speech = strings::must_move(photos.n_moved, photos.n).map(AttrValue::from);
         let room = if is_tall { [112, 42] } else { [210, 62] };
@@ -190,7 +191,7 @@ impl Frame {
         }
     }
 
-    /// Why photos move that are found by their number: one of them, worked out.
+    /// Renders a worked example of why hash mod N moves a key.
     fn why(&self, config: &RebalancingConfig, run: &RebalancingRun) -> Html {
         let Frame { is_tall, letters: size, side, .. } = *self;
         let [left, top] = self.sides[1];
@@ -212,7 +213,7 @@ impl Frame {
                 </g>
             }
         };
-        // Before any change there is one line.
+        // Show a single line if the number of servers is unchanged.
         let n_lines = if counts[0] == counts[1] { 1 } else { 2 };
         html! {
             <g>

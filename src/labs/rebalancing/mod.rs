@@ -1,10 +1,12 @@
-//! The rebalancing lab: what moves when nodes come and go, under seven schemes on the same keys.
+//! Rebalancing lab: how much data moves when nodes join or leave a sharded store. It compares seven partitioning
+//! schemes on the same keys, including hash mod N, fixed and dynamic partitions, and consistent hashing with virtual
+//! nodes.
 //!
-//! `settings` are what a link carries. `run` puts it to the model, all schemes as one piece of work. `picture` says
-//! what is drawn of a change and `words` what it comes to, both pure; `challenge` marks goals. The rest is Yew: Ana's
-//! `photos`, with which the story is told, the `view` with the drawing and the comparison beside it, the `controls`,
-//! and the `panels` below, among them the `curves`, which `sampling` finds, and the panel on `overload`, which has a
-//! run of its own.
+//! `settings` maps the configuration to the query string, and `run` runs all schemes as one job. `view_model` computes
+//! what is drawn of a change and `strings` holds the UI strings; both are pure. `challenge` checks goals. The rest is
+//! Yew: `key_moves` shows individual keys for the story, `view` has the visualisation and the comparison, and
+//! `controls` has the inputs. The lazy-loaded `tabs` show the `panels`, the `curves` that `sampling` computes, and
+//! `overload`, which has a separate simulation.
 
 mod challenge;
 mod controls;
@@ -31,7 +33,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::REBALANCING;
 
-/// The lab's code.
+/// The lab's descriptor.
 pub const EXHIBIT: Exhibit = Exhibit {
     lab: LAB,
     keys: &lockable::<_, { n_lockable(RebalancingConfig::SETTINGS) }>(RebalancingConfig::SETTINGS),
@@ -52,12 +54,12 @@ pub const EXHIBIT: Exhibit = Exhibit {
 
 later! { pub static PICTURE: PictureQuery = rebalancing_picture::rebalancing_still(still); }
 
-/// The picture of a scenario, to look at.
+/// Renders the static visualisation for a query.
 fn still(shown: &PictureQuery) -> Html {
     view::still_picture(&RebalancingConfig::from_query(&shown.query).0)
 }
 
-/// What can be hidden: the parts of the page by their class, each with its heading.
+/// Sections that an embed can hide, as (CSS class, heading).
 const PARTS: &[Knob] = &[
     ("beside", strings::SETTINGS),
     ("deeds", strings::DEEDS),

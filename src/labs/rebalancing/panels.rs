@@ -1,4 +1,4 @@
-//! What stands below: the figures of all schemes, the ten clients, every node, and the changes as text.
+//! Panels of the rebalancing lab: the comparison of schemes, their metrics, ten example clients and the load per node.
 
 use faultline_model::placement::ring::letters;
 use yew::prelude::*;
@@ -10,7 +10,7 @@ use crate::ui::format::{fixed, grouped};
 use crate::ui::table::{Row, head, row, table, text};
 use crate::ui::widgets::{hint, panel, status};
 
-/// All schemes, with their closed forms and what a look-up needs.
+/// Renders the metrics of all schemes, with their closed forms and lookup costs.
 pub fn figures(config: &RebalancingConfig, run: &RebalancingRun) -> Html {
     let side_row = |(_, kind): &(&str, Kind)| {
         let side = run.side(*kind);
@@ -33,7 +33,7 @@ pub fn figures(config: &RebalancingConfig, run: &RebalancingRun) -> Html {
     )
 }
 
-/// Ten clients, by hash mod N and by consistent hashing.
+/// Renders the owners of ten example clients under hash mod N and under consistent hashing.
 pub fn clients(config: &RebalancingConfig, run: &RebalancingRun) -> Html {
     let owners = [Kind::ModN, Kind::Ring].map(|kind| run::clients(config, run.side(kind)));
     let [Some(by_mod), Some(by_ring)] = owners else {
@@ -54,7 +54,7 @@ pub fn clients(config: &RebalancingConfig, run: &RebalancingRun) -> Html {
     )
 }
 
-/// Every node under the scheme that is drawn, and who sends to whom.
+/// Renders each node's load under the selected scheme, and the transfers between nodes.
 pub fn loads(side: &Side, at: usize) -> Html {
     let Some((_, stage, _)) = side.stage(at) else {
         return panel("loads", strings::LOADS, vec![hint(strings::NOTHING_CHANGES)]);
@@ -86,7 +86,7 @@ pub fn loads(side: &Side, at: usize) -> Html {
     )
 }
 
-/// The short comparison beside the picture: a bar for each scheme, which also chooses what is drawn.
+/// Renders the compact comparison beside the visualisation. Each scheme has a bar and a button that selects it.
 pub fn compared(config: &RebalancingConfig, run: &RebalancingRun, on_choose: &Callback<Kind>) -> Html {
     let at = config.at;
     let side_row = |(_, kind): &(&str, Kind)| {
@@ -114,7 +114,7 @@ pub fn compared(config: &RebalancingConfig, run: &RebalancingRun, on_choose: &Ca
     }
 }
 
-/// The share that moves as a bar, with a mark at what an even spread asks for.
+/// Renders the share of moved keys as a bar, with a mark at the minimum that an even distribution requires.
 fn share(side: &Side, at: usize) -> Html {
     let (moved, least) =
         side.stage(at).map_or((0, 0), |(before, stage, after)| (stage.moved_ppm(), run::least_ppm(before, after)));

@@ -1,4 +1,4 @@
-//! The runs of a configuration: every scheme on the same keys and the same changes, as one piece of work.
+//! Runs every partitioning scheme on the same keys and cluster changes, as one resumable job.
 
 use faultline_model::job::{self, Job};
 use faultline_model::maths::{self, placement::Closed};
@@ -12,34 +12,34 @@ use faultline_model::tick::Tick;
 
 use super::settings::{KINDS, Kind, RebalancingConfig};
 
-/// Scoring each key on each node is bounded: with more scores than this, fewer of the keys are placed by rendezvous
-/// hashing, and the page says so.
+/// Cap on the number of scores that rendezvous hashing computes, one per key and node. Above it, only some of the keys
+/// are placed, and the page says so.
 const SCORES_MAX: u64 = 40_000_000;
-/// As few as that, however many nodes there are.
+/// Lower bound on that reduced number of keys, whatever the number of nodes.
 const SCORED_KEYS_MIN: u32 = 2_000;
-/// Ten clients, by name.
+/// Names of the ten example clients.
 pub const CLIENTS: [&str; 10] = ["ann", "bob", "cat", "dan", "eve", "fay", "gil", "hal", "ida", "jon"];
 
-/// What all schemes came to, in the order of [`KINDS`].
+/// Results of all schemes, in the order of [`KINDS`].
 #[derive(Debug, Clone, PartialEq)]
 pub struct RebalancingRun {
-    /// What it is the run of.
+    /// The configuration that produced this run.
     pub config: RebalancingConfig,
     pub sides: Vec<Side>,
 }
 
-/// What a scheme came to.
+/// Result of one partitioning scheme.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Side {
     pub kind: Kind,
-    /// How many keys were placed: all, but for rendezvous hashing on many nodes.
+    /// Number of keys placed. It is less than configured only for rendezvous hashing on many nodes.
     pub n_keys: u32,
-    /// What a key weighs, in bytes.
+    /// Data size per key, in bytes.
     pub key_bytes: u64,
     pub outcome: Result<RebalanceOutcome, Fault>,
 }
 
-/// All schemes being worked out, one after the other: a million keys take room, so only one has them.
+/// Job that runs the schemes one after another, so that only one holds up to a million keys in memory at a time.
 pub struct Compare {
     config: RebalancingConfig,
     todo: std::vec::IntoIter<Kind>,
@@ -48,12 +48,12 @@ pub struct Compare {
 }
 
 impl RebalancingRun {
-    /// All of it at once.
+    /// Runs the job to completion.
     pub fn of(config: &RebalancingConfig) -> RebalancingRun {
         job::run(Compare::new(config))
     }
 
-    /// The same from what came of each of its [`setups`].
+    /// Assembles a run from the separately computed outcomes of its [`setups`].
     pub fn joined(config: &RebalancingConfig, outcomes: Vec<Result<RebalanceOutcome, Fault>>) -> RebalancingRun {
         let mut compare = Compare::new(config);
         for ((_, kind), outcome) in KINDS.iter().zip(outcomes) {
@@ -62,7 +62,7 @@ impl RebalancingRun {
         RebalancingRun { config: compare.config, sides: compare.sides }
     }
 
-    /// Its own configuration, with what is only looked at as the page has it now.
+    /// Returns the run's configuration, with the display-only settings taken from the current configuration.
     pub fn shown_as(&self, now: &RebalancingConfig) -> RebalancingConfig {
         let at = self.config.changes.len().saturating_sub(1).min(now.at);
         RebalancingConfig {
@@ -75,13 +75,13 @@ impl RebalancingRun {
         }
     }
 
-    /// What a scheme came to.
+    /// Returns the result of one scheme.
     pub fn side(&self, kind: Kind) -> &Side {
         let at = KINDS.iter().position(|(_, other)| *other == kind).unwrap_or_default();
         &self.sides[at]
     }
 
-    /// A short name of all that moved under every scheme.
+    /// Returns a short hash of the key movements under all schemes.
     pub fn fingerprint(&self) -> String {
         let mut hash = Fnv1a::default();
         for side in &self.sides {
@@ -93,18 +93,18 @@ impl RebalancingRun {
 }
 
 impl Side {
-    /// A change with the states before and after it.
+    /// Returns the change at index `at`, with the states before and after it.
     pub fn stage(&self, at: usize) -> Option<(&State, &Stage, &State)> {
         let outcome = self.outcome.as_ref().ok()?;
         Some((outcome.states.get(at)?, outcome.stages.get(at)?, outcome.states.get(at + 1)?))
     }
 
-    /// The last state.
+    /// Returns the final state.
     pub fn end(&self) -> Option<&State> {
         self.outcome.as_ref().ok()?.states.last()
     }
 
-    /// All changes.
+    /// Returns all changes, or none if the scheme rejected the scenario.
     pub fn stages(&self) -> &[Stage] {
         self.outcome.as_ref().map(|outcome| outcome.stages.as_slice()).unwrap_or_default()
     }
@@ -158,18 +158,19 @@ impl Job for Compare {
     }
 }
 
-/// A plan's setup, in which keys weigh so many times less than they do: few keys can weigh more than a plan can say.
+/// A setup whose key size is divided by `scale`, because a few keys holding a lot of data would overflow its `u32`
+/// size.
 pub struct Scaled {
     pub setup: Setup,
     scale: u64,
 }
 
-/// The plans of all schemes, which need nothing of each other.
+/// Returns the setups of all schemes, which can run independently.
 pub fn setups(config: &RebalancingConfig) -> Vec<Setup> {
     KINDS.iter().map(|(_, kind)| setup(config, *kind).setup).collect()
 }
 
-/// A plan's setup under a scheme.
+/// Returns the setup for one scheme.
 pub fn setup(config: &RebalancingConfig, kind: Kind) -> Scaled {
     let nodes = config.nodes();
     let n_keys = match kind {
@@ -199,8 +200,8 @@ pub fn setup(config: &RebalancingConfig, kind: Kind) -> Scaled {
     Scaled { setup, scale }
 }
 
-/// Who holds what before and after a change, for keys that the run did not follow. None where the scheme refuses, and
-/// where shards follow the data, which only the run knows.
+/// Returns the placements before and after a change, for looking up keys that the run did not track. Returns `None` if
+/// the scheme rejected the scenario, or for dynamic partitioning, whose shards depend on the data.
 pub fn placements(config: &RebalancingConfig, side: &Side, at: usize) -> Option<[Placement; 2]> {
     let outcome = side.outcome.as_ref().ok().filter(|_| side.kind != Kind::Dynamic)?;
     let scheme = config.scheme(side.kind);
@@ -217,7 +218,7 @@ pub fn placements(config: &RebalancingConfig, side: &Side, at: usize) -> Option<
     Some([before, after])
 }
 
-/// Who holds a key before and after a change.
+/// Returns a key's owner before and after a change.
 pub fn owners_of(key: &str, side: &Side, at: usize, placements: Option<&[Placement; 2]>) -> Option<[u16; 2]> {
     let hash = hash::of(key.as_bytes());
     if let Some(placements) = placements {
@@ -229,10 +230,10 @@ pub fn owners_of(key: &str, side: &Side, at: usize, placements: Option<&[Placeme
 
 // --- Closed forms
 
-/// The share of the keys that any scheme must move so that every node has its fair share again, in millionths.
+/// Returns the minimum share of keys, in millionths, that any scheme must move to restore an even distribution.
 pub fn least_ppm(before: &State, after: &State) -> u32 {
     let (was, is) = (units(before), units(after));
-    // What each node has less of afterwards; nodes come and go whole, so one of the two sums is all there is.
+    // Sum the share that each node loses. The gains add up to the same amount, so the losses alone suffice.
     let fair = |node: &Node, all: u64| u64::from(node.weight) * 1_000_000_000 / all;
     let lost = before.nodes.iter().map(|(node, _)| {
         let stays = after.nodes.iter().any(|(other, _)| other.id == node.id);
@@ -241,14 +242,13 @@ pub fn least_ppm(before: &State, after: &State) -> u32 {
     (lost.sum::<u64>().div_ceil(1_000)) as u32
 }
 
-/// What the formulae say of a change, where there are some.
+/// Returns the closed forms for a change, if there are any.
 pub fn closed(config: &RebalancingConfig, side: &Side, at: usize) -> Option<Closed> {
     let (before, stage, after) = side.stage(at)?;
     let keys = after.n_keys;
     Some(maths::placement::closed(config.scheme(side.kind), &nodes(before), &nodes(after), stage.change, keys))
 }
 
-/// The nodes of a state.
 pub fn nodes(state: &State) -> Vec<Node> {
     state.nodes.iter().map(|(node, _)| *node).collect()
 }
@@ -257,7 +257,7 @@ fn units(state: &State) -> u64 {
     state.nodes.iter().map(|(node, _)| u64::from(node.weight)).sum()
 }
 
-/// Where each of the [`CLIENTS`] goes before and after the change that is drawn.
+/// Returns the owner of each of the [`CLIENTS`] before and after the selected change.
 pub fn clients(config: &RebalancingConfig, side: &Side) -> Option<Vec<[u16; 2]>> {
     side.stage(config.at)?;
     let placements = placements(config, side, config.at)?;
@@ -286,7 +286,7 @@ mod tests {
                 (u128::from(stage.n_moved) * u128::from(run.side(kind).key_bytes), u128::from(stage.duration.0))
             };
             let ((little, short), (much, long)) = (moved(&light), moved(&heavy));
-            // Ten thousand times the data, but for what is rounded off a key.
+            // Ten thousand times the data, up to rounding of the key size.
             assert!((much / 10_000).abs_diff(little) <= little / 1_000, "{kind:?}: {much} against {little}");
             assert!((long / 10_000).abs_diff(short) <= short / 1_000, "{kind:?}: {long} against {short}");
         }
@@ -300,7 +300,7 @@ mod tests {
             let side = run.side(kind);
             let (_, stage, _) = side.stage(0).expect("a change");
             let share = closed(&config, side, 0).and_then(|closed| closed.moved).expect("a formula");
-            // Five standard deviations of a share of so many keys.
+            // Allow five standard deviations of a sampled proportion.
             let deviation = (share * (1.0 - share) / f64::from(stage.n_kept)).sqrt();
             let measured = f64::from(stage.n_moved) / f64::from(stage.n_kept);
             assert!((measured - share).abs() < 5.0 * deviation, "{kind:?}: {measured} against {share}");

@@ -1,6 +1,7 @@
-//! What stands beside the closed forms: the same cluster drawn over many seeds, and with one token a node or many.
+//! Monte Carlo samples to show next to the closed forms: the same cluster over many seeds, and with different numbers
+//! of tokens per node.
 //!
-//! None of it is waited for: it begins once the settings rest, and comes when it is there.
+//! Sampling is debounced and runs in the background, so the page never waits for it.
 
 use faultline_model::job::Job;
 use faultline_model::maths::placement::{N_SEEDS, Sampled, Sampling};
@@ -13,35 +14,35 @@ use super::run::setup;
 use super::settings::{Kind, RebalancingConfig};
 use crate::platform::jobs::{Work, use_work};
 
-/// The numbers of nodes that a new one joins.
+/// Cluster sizes at which the joining of one node is sampled.
 const JOINED: [u16; 8] = [1, 2, 3, 5, 10, 20, 50, 100];
-/// The numbers of virtual nodes for which evenness is sampled.
+/// Numbers of virtual nodes at which load balance is sampled.
 const VNODES: [u16; 9] = [1, 2, 4, 8, 16, 32, 64, 128, 256];
-/// The numbers of tokens that are set side by side.
+/// Numbers of tokens per node in the comparison table.
 const TOKENS: [u16; 4] = [1, 8, 64, 256];
-/// The most nodes of a cluster that is sampled.
+/// Maximum number of nodes in a sampled cluster.
 pub const SAMPLED_NODES_MAX: u16 = 100;
-/// The most keys of one.
+/// Maximum number of keys in a sampled cluster.
 const KEYS_MAX: u32 = 10_000;
-/// As many keys for each sample of what moves: a share of so many is exact enough.
+/// Keys per sample of the moved share, which gives enough precision.
 const MOVED_KEYS: u32 = 2_000;
-/// How long settings rest before anything is sampled, in milliseconds.
+/// Time for which the settings must be unchanged before sampling starts, in milliseconds.
 const REST_MS: u32 = 400;
 
-/// What was sampled.
+/// The sampled results.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Curves {
-    /// For each number of nodes that one more joins: by hash mod N, and on a ring.
+    /// For each cluster size, the samples of one node joining, under hash mod N and on a ring.
     pub moved: Vec<(u16, [Sampled; 2])>,
-    /// For each number of virtual nodes.
+    /// For each number of virtual nodes, the samples of load balance.
     pub even: Vec<(u16, Sampled)>,
-    /// The changes with so many tokens a node.
+    /// For each number of tokens per node, the outcome of the scenario.
     pub tokens: Vec<(u16, RebalanceOutcome)>,
-    /// How many nodes evenness is that of.
+    /// Cluster size at which load balance was sampled.
     pub n_nodes: u16,
 }
 
-/// A piece of it.
+/// One unit of sampling work.
 #[derive(Debug, Clone)]
 enum Task {
     Moved { n: u16, scheme: Scheme },
@@ -49,13 +50,13 @@ enum Task {
     Tokens { v: u16 },
 }
 
-/// One in hand.
+/// The task in progress.
 enum InHand {
     Sampling(Task, Box<Sampling>),
     Plan(u16, Box<Plan>),
 }
 
-/// All of it being worked out.
+/// Resumable job that computes the [`Curves`].
 pub struct Drawing {
     config: RebalancingConfig,
     todo: std::vec::IntoIter<Task>,
@@ -65,7 +66,7 @@ pub struct Drawing {
     found: Curves,
 }
 
-/// What is sampled of a configuration, once it has rested for a moment.
+/// Samples the curves for a configuration, debounced by [`DEBOUNCE_MS`].
 #[hook]
 pub fn use_curves(config: &RebalancingConfig) -> Work<Curves> {
     let rested = use_state_eq(|| None::<RebalancingConfig>);
@@ -101,7 +102,7 @@ impl Drawing {
         }
     }
 
-    /// Takes a task in hand; one that is impossible is left out.
+    /// Starts a task, or skips it if its setup is invalid.
     fn begin(&mut self, task: Task) {
         let few = Setup { seed: self.config.seed, changes: Vec::new(), n_keys: KEYS_MAX, ..Setup::default() };
         let sampling = |setup: Setup| Sampling::new(&setup, N_SEEDS).ok().map(Box::new);
@@ -175,7 +176,7 @@ mod tests {
         assert_eq!((curves.moved.len(), curves.even.len(), curves.tokens.len()), (8, 9, 4));
         for (n, [by_mod, by_ring]) in &curves.moved {
             let n = f64::from(*n);
-            // Twice the half of a 95 % interval: with fixed seeds it holds, and for ever.
+            // Allow twice the half-width of the 95 % interval. The seeds are fixed, so this cannot be flaky.
             let is_near =
                 |sampled: &Sampled, closed: f64| (sampled.moved.value - closed).abs() < 2.0 * sampled.moved.half;
             assert!(

@@ -1,4 +1,4 @@
-//! What a run of the lab depends on, a row a setting.
+//! Settings of the rebalancing lab and their query-string encoding.
 
 use faultline_model::placement::overload::{NODES_MAX as OVERLOADED_MAX, NODES_MIN, Order, Overload, Trouble};
 use faultline_model::placement::rebalance::{
@@ -13,21 +13,21 @@ use crate::lab_kit::setting::{
 use crate::platform::query::shortened;
 use crate::platform::query_values::Choices;
 
-/// The most nodes before the first change.
+/// Maximum initial number of nodes.
 const N_NODES_MAX: u32 = 1_000;
-/// The most keys that are placed.
+/// Maximum number of keys.
 pub const N_KEYS_MAX: u32 = 1_000_000;
-/// The largest shard before it is split, in GB.
+/// Maximum shard split threshold, in GB.
 const SPLIT_GB_MAX: u32 = 1_000;
-/// The most data, in GB: a petabyte.
+/// Maximum data volume, in GB (one petabyte).
 const GB_MAX: u32 = 1_000_000;
-/// The greatest bandwidth of a node, in MB/s.
+/// Maximum bandwidth of a node, in MB/s.
 const MBS_MAX: u32 = 100_000;
-/// The most characters of a key that somebody asks about.
+/// Maximum length of the key that the user looks up.
 const KEY_CHARS_MAX: usize = 40;
 const KEY_FIELD: Control = Control::Text { chars_max: KEY_CHARS_MAX as u32 };
 
-/// The schemes, as links say them.
+/// Partitioning schemes with their names in the query string.
 pub const KINDS: Choices<Kind> = &[
     ("mod", Kind::ModN),
     ("fixed", Kind::Fixed),
@@ -37,12 +37,12 @@ pub const KINDS: Choices<Kind> = &[
     ("rendezvous", Kind::Rendezvous),
     ("jump", Kind::Jump),
 ];
-/// What goes wrong in the panel on overload.
+/// Incidents in the overload panel.
 const TROUBLES: Choices<Trouble> = &[("hot", Trouble::Hot), ("surge", Trouble::Surge), ("crash", Trouble::Crash)];
-/// What the human does there about a slow node.
+/// The operator's responses to a slow node in the overload panel.
 const ORDERS: Choices<Order> = &[("wait", Order::Wait), ("shed", Order::Shed), ("add", Order::AddNode)];
 
-// The numbers at which each slider stops.
+// Slider stops.
 const NODES: &[u32] =
     &[1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 18, 20, 25, 30, 40, 50, 75, 100, 200, 300, 500, 1_000];
 const VNODES: &[u32] = &[1, 2, 3, 4, 5, 6, 8, 10, 12, 16, 20, 24, 32, 40, 50, 64, 80, 100, 128, 160, 200, 256];
@@ -59,13 +59,13 @@ const THROTTLES: &[u32] = &[1, 2, 5, 10, 15, 20, 25, 30, 40, 50, 60, 75, 90];
 const SIZES_MB: &[u32] = &[10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000];
 const AFTERS_MIN: &[u32] = &[0, 1, 2, 3, 5, 10, 15, 20, 25, 30, 40];
 
-/// When a node goes, its weight goes with it.
+/// Lens for the number of nodes. Removing a node also removes its weight.
 const N: Place<RebalancingConfig, u16> = Place { get: |of| of.n, set: RebalancingConfig::set_n };
-/// Links count the changes from 1.
+/// Lens for the selected change, which URLs number from 1.
 const AT: Place<RebalancingConfig, u8> =
     Place { get: |of| of.at as u8 + 1, set: |of, nth| of.at = usize::from(nth) - 1 };
 
-/// A scheme without its settings.
+/// A partitioning scheme without its parameters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Kind {
     ModN,
@@ -77,40 +77,39 @@ pub enum Kind {
     Jump,
 }
 
-/// The lab's configuration.
 #[derive(Debug, Clone, PartialEq)]
 pub struct RebalancingConfig {
-    /// The scheme that is drawn; all are compared.
+    /// The scheme shown in the visualisation. All schemes are compared.
     pub kind: Kind,
-    /// 1 to [`N_NODES_MAX`], before the first change.
+    /// Initial number of nodes, from 1 to [`N_NODES_MAX`].
     pub n: u16,
-    /// Nodes whose weight is not 1, by their numbers.
+    /// Nodes whose weight is not 1, sorted by id.
     pub weights: Vec<Node>,
-    /// Virtual nodes of a node on the ring, 1 to [`VNODES_MAX`].
+    /// Virtual nodes per node on the ring, from 1 to [`VNODES_MAX`].
     pub vnodes: u16,
-    /// 1 to [`SHARDS_MAX`].
+    /// Number of fixed shards, from 1 to [`SHARDS_MAX`].
     pub shards: u32,
-    /// How large a shard grows before it is split, in GB.
+    /// Size at which a dynamic shard is split, in GB.
     pub split_gb: u32,
-    /// Shards for each node, 1 to [`VNODES_MAX`].
+    /// Shards per node, from 1 to [`VNODES_MAX`].
     pub per_node: u16,
-    /// 1 to [`N_KEYS_MAX`].
+    /// Number of keys, from 1 to [`N_KEYS_MAX`].
     pub n_keys: u32,
-    /// All data, in GB.
+    /// Total data volume, in GB.
     pub gb: u32,
-    /// What a node can send, and what it can receive, in MB/s.
+    /// Bandwidth of a node in each direction, in MB/s.
     pub mbs: u32,
     pub changes: Vec<Change>,
     pub seed: u64,
-    /// The change that is drawn, from 0; no run depends on it.
+    /// Index of the change shown in the visualisation. It does not affect the runs.
     pub at: usize,
-    /// The key that is told of.
+    /// The key whose owner is shown.
     pub key: String,
     /// The node that the buttons remove or fail.
     pub node: u16,
-    /// The trouble of the panel on overload; who decides and the seed are not told here.
+    /// Settings of the overload panel. Who decides on rebalancing, and the seed, are set elsewhere.
     pub overload: Overload,
-    /// The fingerprint of the trace that whoever shared the link saw.
+    /// Fingerprint of the run at the time its URL was shared.
     pub trace: Option<String>,
 }
 
@@ -139,13 +138,13 @@ impl Default for RebalancingConfig {
 }
 
 impl RebalancingConfig {
-    /// The nodes before the first change.
+    /// Returns the initial nodes.
     pub fn nodes(&self) -> Vec<Node> {
         let weight = |id| self.weights.iter().find(|node| node.id == id).map_or(1, |node| node.weight);
         (0..self.n).map(|id| Node { id, weight: weight(id) }).collect()
     }
 
-    /// A scheme with its settings.
+    /// Returns a scheme with its configured parameters.
     pub fn scheme(&self, kind: Kind) -> Scheme {
         match kind {
             Kind::ModN => Scheme::ModN,
@@ -158,7 +157,7 @@ impl RebalancingConfig {
         }
     }
 
-    /// What the runs depend on, without what is only looked at.
+    /// Returns the configuration without the display-only settings, which do not affect the runs.
     pub fn scenario(&self) -> Self {
         let overload = Overload::DEFAULT;
         RebalancingConfig {
@@ -172,23 +171,23 @@ impl RebalancingConfig {
         }
     }
 
-    /// The trouble with the lab's seed.
+    /// Returns the overload settings with the lab's seed.
     pub fn overload(&self) -> Overload {
         Overload { seed: self.seed, ..self.overload }
     }
 
-    /// Sets the number of nodes; weights of nodes that are not there go.
+    /// Sets the number of nodes and drops the weights of removed ones.
     fn set_n(&mut self, n: u16) {
         self.n = n;
         self.weights.retain(|node| node.id < n);
     }
 
-    /// Whether there is room for one more change.
+    /// Returns whether another change can be added.
     pub fn can_change(&self) -> bool {
         self.changes.len() < CHANGES_MAX
     }
 
-    /// Sets the changes, and draws the last of them. The buttons are then for a node that is still there.
+    /// Sets the changes and selects the last one. Also ensures that the selected node is still in the cluster.
     pub fn set_changes(&mut self, changes: Vec<Change>) {
         self.at = changes.len().saturating_sub(1);
         self.changes = changes;
@@ -198,7 +197,7 @@ impl RebalancingConfig {
         }
     }
 
-    /// The nodes that are there after all changes.
+    /// Returns the ids of the nodes that remain after all changes.
     pub fn left(&self) -> Vec<u16> {
         nodes_after(&self.nodes(), &self.changes).iter().map(|node| node.id).collect()
     }
@@ -296,7 +295,7 @@ impl Config for RebalancingConfig {
     keeps_trace!(trace);
 }
 
-/// Changes of the cluster, between semicolons. The last of them is drawn.
+/// Codec for the cluster changes, separated by semicolons. Reading them selects the last one.
 struct Changes;
 
 impl Value<RebalancingConfig> for Changes {
@@ -313,7 +312,7 @@ impl Value<RebalancingConfig> for Changes {
         Control::Text { chars_max: 400 }
     }
 
-    /// Each change that cannot be read is noted, and the others are kept.
+    /// Reports each invalid change and keeps the others.
     fn take(&self, config: &mut RebalancingConfig, text: &str, note: &mut dyn FnMut(String)) {
         let mut changes = Vec::new();
         for part in text.split([';', '\n']).map(str::trim).filter(|part| !part.is_empty()) {
@@ -330,7 +329,7 @@ impl Value<RebalancingConfig> for Changes {
     }
 }
 
-/// Weights of nodes that are there: `n0=2 n3=4`; the others have 1.
+/// Codec for node weights: `n0=2 n3=4`. Unlisted nodes have weight 1.
 struct Weights;
 
 impl Value<RebalancingConfig> for Weights {
@@ -351,7 +350,7 @@ impl Value<RebalancingConfig> for Weights {
         FIELD
     }
 
-    /// The weight of a node that is not there is noted, and the others are kept.
+    /// Reports the weight of an unknown node and keeps the others.
     fn take(&self, config: &mut RebalancingConfig, text: &str, note: &mut dyn FnMut(String)) {
         match parse_weights(text) {
             Ok(mut weights) => {
@@ -366,24 +365,24 @@ impl Value<RebalancingConfig> for Weights {
     }
 }
 
-/// Says which node has a weight and is not there.
+/// Returns an error message if a weight refers to a node that does not exist.
 fn stranger(weights: &[Node], n: u16) -> Option<String> {
     let node = weights.iter().find(|node| node.id >= n)?;
     Some(format!("there is no n{} among {n} servers", node.id))
 }
 
-/// Reads a node's name.
+/// Parses a node's name, such as `n2`.
 pub fn parse_node(text: &str) -> Result<u16, String> {
     let number = text.trim().strip_prefix('n').unwrap_or(text.trim()).parse().ok();
     number.ok_or_else(|| format!("expected a server such as n2, not `{}`", shortened(text)))
 }
 
-/// A node as it is written: `n3`.
+/// Formats a node's name: `n3`.
 fn show_node(node: &u16) -> String {
     format!("n{node}")
 }
 
-/// Reads a key that somebody asks about: any text.
+/// Parses the key to look up, which may be any text within the length limit.
 fn parse_key(text: &str) -> Result<String, String> {
     match text.chars().count() {
         1..=KEY_CHARS_MAX => Ok(text.to_owned()),
@@ -391,7 +390,7 @@ fn parse_key(text: &str) -> Result<String, String> {
     }
 }
 
-/// Reads weights, which stand in the order of the nodes afterwards.
+/// Parses node weights and sorts them by node id.
 fn parse_weights(text: &str) -> Result<Vec<Node>, String> {
     let mut weights: Vec<Node> = Vec::new();
     for part in text.split([' ', ',']).filter(|part| !part.is_empty()) {
@@ -409,7 +408,7 @@ fn parse_weights(text: &str) -> Result<Vec<Node>, String> {
     Ok(weights)
 }
 
-/// Weights as they are written.
+/// Formats node weights: `n0=2 n3=4`.
 fn show_weights(weights: &[Node]) -> String {
     weights.iter().map(|node| format!("n{}={}", node.id, node.weight)).collect::<Vec<_>>().join(" ")
 }

@@ -1,4 +1,4 @@
-//! The lab's labels and sentences.
+//! UI strings and text report of the rebalancing lab.
 
 use faultline_model::maths::placement::Closed;
 use faultline_model::placement::hash;
@@ -73,7 +73,7 @@ pub const FLOWS: &str = "Who sends to whom";
 pub const FLOWS_HEAD: [&str; 3] = ["From", "To", "Keys"];
 pub const LOADS: &str = "Every server before and after";
 pub const LOADS_HEAD: [&str; 5] = ["Server", "Keys before", "Keys after", "Sends", "Receives"];
-/// The nodes that are listed.
+/// Maximum number of nodes listed.
 pub const LOADS_MAX: usize = 32;
 pub const NOTHING_CHANGES: &str = "Nothing has changed yet. Add a server.";
 pub const NONE: &str = "–";
@@ -103,7 +103,7 @@ pub const TOKENS_HEAD: [&str; 5] =
     ["Tokens per server", "Keys that move", "Fullest server", "Coefficient of variation", "Who sends to whom"];
 pub const TOKENS_HINT: &str = "In the first paper on consistent hashing (1997), each server has one token. Then chance decides how much of the ring each server gets. A new server takes keys from only one other server, and a failed server leaves all its keys to only one. That is why databases give each server many tokens, or use a table of shards.";
 
-/// What the curve of evenness shows.
+/// Describes the load-balance chart for screen readers.
 pub fn even_said(n_nodes: u16, first: f64) -> String {
     format!(
         "The coefficient of variation of the loads of {n_nodes} servers on a ring, by virtual nodes per server. It is {} with one, and falls with the square root of their number.",
@@ -111,7 +111,7 @@ pub fn even_said(n_nodes: u16, first: f64) -> String {
     )
 }
 
-/// What stands below it.
+/// Returns the hint below the load-balance chart.
 pub fn even_hint(n_nodes: u16, largest: f64) -> String {
     format!(
         "These are {n_nodes} servers. With one token each, the fullest has {} times its fair share on average: 1 + 1/2 + … + 1/{n_nodes}.",
@@ -119,7 +119,7 @@ pub fn even_hint(n_nodes: u16, largest: f64) -> String {
     )
 }
 
-/// How many pairs of nodes a change has.
+/// Formats how many nodes send keys and how many receive them during a change.
 pub fn partners(stage: &Stage) -> String {
     let count = |of: fn(&Load) -> u32| stage.loads.iter().filter(|load| of(load) > 0).count();
     let (from, to) = (count(|load| load.n_sent), count(|load| load.n_received));
@@ -129,7 +129,7 @@ pub fn partners(stage: &Stage) -> String {
     }
 }
 
-/// What a scheme is called.
+/// Returns the name of a partitioning scheme.
 pub fn scheme(kind: Kind) -> &'static str {
     match kind {
         Kind::ModN => "Hash mod N",
@@ -142,7 +142,7 @@ pub fn scheme(kind: Kind) -> &'static str {
     }
 }
 
-/// The same, where there is little room.
+/// Returns the short name of a partitioning scheme.
 pub fn scheme_short(kind: Kind) -> &'static str {
     match kind {
         Kind::Fixed => "Fixed shards",
@@ -152,7 +152,7 @@ pub fn scheme_short(kind: Kind) -> &'static str {
     }
 }
 
-/// Why a scheme has no setting of its own.
+/// Explains why a scheme has no parameter.
 pub fn no_setting(kind: Kind) -> &'static str {
     match kind {
         Kind::ModN => "The server is the remainder of hash ÷ N. There is nothing to set.",
@@ -163,19 +163,19 @@ pub fn no_setting(kind: Kind) -> &'static str {
     }
 }
 
-/// Millionths as a percentage with so many decimals; what is not nothing never looks like it.
+/// Formats millionths as a percentage. Small values get extra decimals, so that they are not shown as zero.
 pub fn percent(ppm: u32, decimals: u32) -> String {
     let exact = f64::from(ppm) / 10_000.0;
     let decimals = if ppm > 0 && ppm < 1_000 { decimals.max(3) } else { decimals };
     format!("{}\u{a0}%", fixed(exact, decimals))
 }
 
-/// A share in millionths.
+/// Converts a fraction to millionths.
 pub fn ppm(share: f64) -> u32 {
     (share * 1e6 + 0.5) as u32
 }
 
-/// Data as people say it.
+/// Formats a number of bytes with a decimal unit.
 pub fn bytes(bytes: u64) -> String {
     let units = [(1_000_000_000_000, "TB"), (1_000_000_000, "GB"), (1_000_000, "MB"), (1_000, "kB")];
     match units.into_iter().find(|(unit, _)| bytes >= *unit) {
@@ -184,17 +184,17 @@ pub fn bytes(bytes: u64) -> String {
     }
 }
 
-/// Thousandths as a factor.
+/// Formats thousandths as a factor.
 pub fn times(permille: u32) -> String {
     format!("{}\u{a0}×", fixed(f64::from(permille) / 1_000.0, 2))
 }
 
-/// A coefficient of variation from millionths.
+/// Formats a coefficient of variation given in millionths.
 pub fn cv(ppm: u32) -> String {
     fixed(f64::from(ppm) / 1_000_000.0, 3)
 }
 
-/// The share of keys that a scheme moves, or that it cannot do the change.
+/// Formats the share of keys that a scheme moves, or says that it does not support the change.
 pub fn moved_short(side: &Side, at: usize) -> String {
     match (side.stage(at), &side.outcome) {
         (Some((_, stage, _)), _) => percent(stage.moved_ppm(), 1),
@@ -203,8 +203,8 @@ pub fn moved_short(side: &Side, at: usize) -> String {
     }
 }
 
-/// How full the fullest node is. On fewer keys than the others have chance alone makes nodes uneven, so nothing is
-/// said.
+/// Formats the load of the fullest node relative to its fair share. Omits it if the scheme placed fewer keys than the
+/// others, since sampling noise alone would then skew the comparison.
 pub fn fullest_short(config: &RebalancingConfig, side: &Side, at: usize) -> String {
     match side.stage(at) {
         None => NONE.to_owned(),
@@ -213,7 +213,7 @@ pub fn fullest_short(config: &RebalancingConfig, side: &Side, at: usize) -> Stri
     }
 }
 
-/// Why a scheme is not compared by its fullest node; nothing where all place the same keys.
+/// Explains why a scheme's fullest node is not compared. Returns `None` if all schemes placed all keys.
 pub fn fewer_keys(config: &RebalancingConfig, run: &RebalancingRun) -> Option<String> {
     let side = run.sides.iter().find(|side| side.outcome.is_ok() && side.n_keys < config.n_keys)?;
     Some(format!(
@@ -227,7 +227,7 @@ pub fn time_short(side: &Side, at: usize) -> String {
     side.stage(at).map_or_else(|| NONE.to_owned(), |(_, stage, _)| brief(stage.duration))
 }
 
-/// A duration to two units.
+/// Formats a duration with at most two units.
 fn brief(span: Tick) -> String {
     let units = [(Tick::DAY, "d"), (Tick::HOUR, "h"), (Tick::MINUTE, "min"), (Tick::SECOND, "s")];
     match units.iter().position(|(unit, _)| span >= *unit) {
@@ -235,7 +235,7 @@ fn brief(span: Tick) -> String {
         Some(3) => format!("{} s", fixed(span.0 as f64 / 1e6, 1)),
         Some(at) => {
             let ((large, name), (small, rest)) = (units[at], units[at + 1]);
-            // Rounded to the smaller unit, so that no sixty of it are left.
+            // Round to the smaller unit first, so that the remainder is never 60.
             let n = (span.0 + small.0 / 2) / small.0;
             let each = large.0 / small.0;
             format!("{} {name} {} {rest}", n / each, n % each)
@@ -243,13 +243,13 @@ fn brief(span: Tick) -> String {
     }
 }
 
-/// The share of keys that moves between nodes that were there before and stay.
+/// Formats the share of keys that move between nodes that exist both before and after the change.
 pub fn between_old(side: &Side, at: usize) -> String {
     let share = |stage: &Stage| u64::from(stage.n_between_old) * 1_000_000 / u64::from(stage.n_kept.max(1));
     side.stage(at).map_or_else(|| NONE.to_owned(), |(_, stage, _)| percent(share(stage) as u32, 1))
 }
 
-/// What is drawn, in a sentence.
+/// Returns the caption that explains the visualisation.
 pub fn drawn(drawn: Drawn) -> String {
     match drawn {
         Drawn::Arcs => {
@@ -275,14 +275,14 @@ pub fn drawn(drawn: Drawn) -> String {
     }
 }
 
-/// What stands in the middle of the ring: the share that moves, and what it is compared with.
+/// Returns the lines in the centre of the ring: the share of keys that move, and the minimum.
 pub fn middle(side: &Side, at: usize) -> Vec<String> {
     let Some((before, _, after)) = side.stage(at) else { return Vec::new() };
     let least = percent(run::least_ppm(before, after), 1);
     vec![moved_short(side, at), "of the keys move".to_owned(), format!("fair shares need {least}")]
 }
 
-/// What stands below cells where the page says nothing else of them.
+/// Returns the caption below the cell grid, for static renderings that have no other explanation.
 pub fn below(side: &Side, at: usize, drawn: Drawn) -> Option<MapCaption> {
     let (before, stage, after) = side.stage(at)?;
     let least = percent(run::least_ppm(before, after), 1);
@@ -295,12 +295,12 @@ pub fn below(side: &Side, at: usize, drawn: Drawn) -> Option<MapCaption> {
     })
 }
 
-/// What a change moves of the photos that are drawn, as a sentence.
+/// Says how many of the sample photos a change moves.
 pub fn photos(kind: Kind, n_moved: usize, n: usize) -> String {
     format!("{}: {n_moved} of {n} photos must move.", scheme(kind))
 }
 
-/// The same as its owner says it.
+/// Returns the same figure as the two lines of a speech bubble.
 pub fn must_move(n_moved: usize, n: usize) -> [String; 2] {
     match n_moved {
         0 => [format!("{n} photos,"), "each in its place".to_owned()],
@@ -308,7 +308,7 @@ pub fn must_move(n_moved: usize, n: usize) -> [String; 2] {
     }
 }
 
-/// How a photo's server is found, in a few words.
+/// Says in a few words how a scheme assigns a photo to a server.
 pub fn how(kind: Kind) -> &'static str {
     match kind {
         Kind::ModN => "by number",
@@ -317,27 +317,27 @@ pub fn how(kind: Kind) -> &'static str {
     }
 }
 
-/// What a photo is asked for as an example.
+/// Returns the heading of the worked example.
 pub fn where_is(photo: u64) -> String {
     format!("Where is photo {photo}?")
 }
 
-/// How many servers there are.
+/// Formats a number of servers.
 pub fn servers(n: u64) -> String {
     format!("{n} servers")
 }
 
-/// The remainder that names the server.
+/// Formats the modulo calculation of the worked example.
 pub fn divided(photo: u64, n: u64) -> String {
     format!("{photo} ÷ {n} leaves {}", photo % n.max(1))
 }
 
-/// A change as a heading: `2. Server D fails`.
+/// Formats a change as a numbered heading: `2. Server D fails`.
 pub fn nth(at: usize, change: Change) -> String {
     format!("{}. {}", at + 1, happens(change))
 }
 
-/// What a change does and what it costs under the scheme that is drawn: the figure, and what else is to be said.
+/// Summarises a change and its cost under one scheme, as a headline figure and a follow-up sentence.
 pub fn outcome(side: &Side, at: usize) -> [String; 2] {
     match (side.stage(at), &side.outcome) {
         (Some((before, stage, after)), _) => {
@@ -368,7 +368,7 @@ fn happens(change: Change) -> String {
     }
 }
 
-/// Who serves while the keys move.
+/// Says which node serves the keys during a migration.
 pub fn meanwhile(of: MigrationSource) -> String {
     match of {
         MigrationSource::Nobody => "Nothing has to move.".to_owned(),
@@ -382,7 +382,7 @@ pub fn meanwhile(of: MigrationSource) -> String {
     }
 }
 
-/// Who owns a key, and why.
+/// Explains which node owns a key, and why.
 pub fn key_said(kind: Kind, key: &str, owners: Option<[u16; 2]>) -> String {
     let Some([before, after]) = owners else { return String::new() };
     let why = match kind {
@@ -403,7 +403,7 @@ pub fn key_said(kind: Kind, key: &str, owners: Option<[u16; 2]>) -> String {
     }
 }
 
-/// What the list of nodes leaves out.
+/// Returns the hint above the list of nodes, which says whether the list is truncated.
 pub fn loads_hint(stage: &Stage) -> String {
     let n = stage.loads.len();
     let left_out =
@@ -411,7 +411,7 @@ pub fn loads_hint(stage: &Stage) -> String {
     format!("{left_out}{}", meanwhile(stage.meanwhile))
 }
 
-/// What the list of transfers leaves out.
+/// Returns the hint above the list of transfers, which says whether the list is truncated.
 pub fn flows_hint(stage: &Stage) -> String {
     let n = stage.n_flows;
     match stage.flows.len() as u32 {
@@ -420,7 +420,7 @@ pub fn flows_hint(stage: &Stage) -> String {
     }
 }
 
-/// What a look-up takes.
+/// Describes the cost of a key lookup: hashes, comparisons and table size.
 pub fn look_up(config: &RebalancingConfig, kind: Kind, state: &State) -> String {
     let units = state.nodes.iter().map(|(node, _)| u32::from(node.weight)).sum();
     let cost = Cost::of(config.scheme(kind), units, state.n_shards);
@@ -434,7 +434,7 @@ pub fn look_up(config: &RebalancingConfig, kind: Kind, state: &State) -> String 
     format!("{hashes} {s}{compared}, a table of {} entries", grouped(cost.n_entries.into()))
 }
 
-/// How many of the clients go elsewhere.
+/// Says how many of the example clients change servers under hash mod N and under consistent hashing.
 pub fn clients(n_moved: [usize; 2]) -> String {
     if n_moved == [0, 0] {
         return "All 10 clients stay with their server.".to_owned();
@@ -445,7 +445,7 @@ pub fn clients(n_moved: [usize; 2]) -> String {
     )
 }
 
-/// Where a client goes.
+/// Formats a client's server before and after the change.
 pub fn client(owners: [u16; 2]) -> String {
     match owners[0] == owners[1] {
         true => letters(owners[0]),
@@ -455,7 +455,7 @@ pub fn client(owners: [u16; 2]) -> String {
 
 // --- The report
 
-/// The outcome as lines of text; what evidence is held against.
+/// Formats the outcome as plain text. Evidence in the content files is checked against this report.
 pub fn report(config: &RebalancingConfig, run: &RebalancingRun) -> String {
     let mut lines = vec![
         format!(
@@ -483,7 +483,7 @@ pub fn report(config: &RebalancingConfig, run: &RebalancingRun) -> String {
     lines.push(key_said(config.kind, &config.key, run::owners_of(&config.key, side, at, placements.as_ref())));
     lines.extend(client_lines(config, run));
     lines.extend(overload::lines(&Both::of(&config.overload())));
-    // Authors write plain spaces.
+    // Content files use ordinary spaces.
     lines.join("\n").replace('\u{a0}', " ")
 }
 
@@ -521,7 +521,7 @@ fn side_lines(config: &RebalancingConfig, side: &Side, lines: &mut Vec<String>) 
     }
 }
 
-/// `90.9 % of the keys move (formula 90.91 %, even spread 9.09 %)`.
+/// Formats the moved share: `90.9 % of the keys move (formula 90.91 %, even spread 9.09 %)`.
 fn moved_sentence(closed: Option<Closed>, stage: &Stage, before: &State, after: &State) -> String {
     let closed = closed.and_then(|closed| closed.moved);
     let closed = closed.map(|share| format!("formula {}, ", percent(ppm(share), 2))).unwrap_or_default();
@@ -562,7 +562,7 @@ fn client_lines(config: &RebalancingConfig, run: &RebalancingRun) -> Vec<String>
     lines
 }
 
-// What the conditions of challenges ask.
+// --- Challenge conditions
 
 pub fn goal_scheme(word: &str) -> String {
     format!("Scheme: {word}")
@@ -600,7 +600,7 @@ pub fn goal_gb(min: &str) -> String {
     format!("At least {min}\u{a0}GB at the start")
 }
 
-/// The panel on overload.
+/// UI strings of the overload panel.
 pub mod overload {
     use faultline_model::placement::overload::{Decider, Order, OverloadOutcome, Trouble};
 
@@ -656,12 +656,12 @@ pub mod overload {
         }
     }
 
-    /// Thousandths as a percentage.
+    /// Formats thousandths as a percentage.
     fn percent(permille: u32) -> String {
         format!("{}\u{a0}%", fixed(f64::from(permille) / 10.0, 1))
     }
 
-    /// A row of [`SUMS_HEAD`].
+    /// Returns a row of [`TOTALS_HEAD`] without its first cell.
     pub fn sums(outcome: &OverloadOutcome) -> Vec<String> {
         vec![
             percent(outcome.failed_permille()),
@@ -672,7 +672,7 @@ pub mod overload {
         ]
     }
 
-    /// Both, in a sentence.
+    /// Compares the failure rates under automatic and manual rebalancing.
     pub fn description(both: &Both) -> String {
         let [cluster, human] = &both.0;
         let better = match (cluster.n_failed, human.n_failed) {
@@ -687,7 +687,7 @@ pub mod overload {
         )
     }
 
-    /// The lanes of one of them, in a sentence.
+    /// Describes one run's timeline for screen readers.
     pub fn lanes(decider: Decider, outcome: &OverloadOutcome) -> String {
         format!(
             "{}: every server over forty minutes. At most {} were declared dead at once. False alarms: {}.",
@@ -705,7 +705,7 @@ pub mod overload {
         format!("and {n} more")
     }
 
-    /// Lines of the report.
+    /// Returns the panel's lines in the text report.
     pub fn lines(both: &Both) -> Vec<String> {
         let line = |(decider, outcome): (&Decider, &OverloadOutcome)| {
             let last = match outcome.last_failure_s() {

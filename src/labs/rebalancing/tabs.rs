@@ -1,4 +1,4 @@
-//! What is fetched once the picture stands: all that the lab offers below it.
+//! Lazy-loaded chunk of the rebalancing lab: the tabs below the visualisation.
 
 use std::rc::Rc;
 
@@ -25,15 +25,17 @@ use crate::ui::widgets::{once_running, panel};
 
 type Rebalancing = Session<RebalancingConfig>;
 
-/// What the drawers are made from.
+/// Props of the lazy-loaded tabs.
 #[derive(Clone)]
 pub struct RebalancingVisit {
     pub session: Rebalancing,
+    /// Configuration of the displayed run, which may lag behind the session's.
     pub shown: RebalancingConfig,
     pub run: Rc<RebalancingRun>,
     pub curves: Option<Rc<Curves>>,
     pub frame: Frame,
-    /// The run of the present settings. It is offered to workers here, so that the first load has no code for them.
+    /// Handle for offloading the current run to Web Workers. It is used in this chunk, so that the initial load has no
+    /// worker code.
     pub offer: Offer<RebalancingRun>,
 }
 
@@ -52,11 +54,10 @@ static PANELS: Panels<RebalancingVisit> = Panels {
     report: |of| strings::report(&of.shown, &of.run),
 };
 
-/// All that the lab offers.
 pub fn drawers(of: &RebalancingVisit) -> Html {
     let (config, same) = (of.session.config.clone(), of.session.config.clone());
     of.offer.shared(move |_| setups(&config), move |outcomes| RebalancingRun::joined(&same, outcomes));
-    // Of two outcomes at one place, one is gone.
+    // Addresses can identify the results, since two results that are alive at once never share one.
     let curves = of.curves.as_ref().map_or(0, |curves| Rc::as_ptr(curves) as usize);
     let stamp = format!("{} {curves} {}", of.shown.to_query(), Rc::as_ptr(&of.run) as usize);
     of.frame.drawers(of, &PANELS, &stamp, |of| of.shown.to_signed_query(&of.run.fingerprint()))
@@ -87,7 +88,7 @@ fn evenness(RebalancingVisit { shown, curves, frame, .. }: &RebalancingVisit) ->
     }
 }
 
-/// The panel on overload has a run of its own, and nothing else changes it.
+/// Renders the overload panel. It has a separate simulation, so it is memoised on its own settings.
 fn overload(session: &Rebalancing, is_narrow: bool) -> Html {
     let RebalancingConfig { overload, seed, .. } = session.config;
     let alone = RebalancingConfig { overload, seed, ..RebalancingConfig::default() };

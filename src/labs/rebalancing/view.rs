@@ -1,4 +1,5 @@
-//! The lab's page: what moves and the comparison beside it, the settings, everything else below.
+//! Page component of the rebalancing lab: the moved keys and the comparison of schemes, with the settings beside them
+//! and the tabs below.
 
 use std::rc::Rc;
 
@@ -24,7 +25,7 @@ use crate::ui::widgets::{nothing, once_running};
 use crate::viz::hash_ring::{Ring, ring};
 use crate::viz::shard_grid;
 
-/// What the bar of the work says.
+/// UI strings of the progress bar.
 const WORK: jobs::Words =
     jobs::Words { doing: strings::DOING, stopped: strings::STOPPED, stop: strings::STOP, go_on: strings::GO_ON };
 
@@ -32,7 +33,7 @@ type Rebalancing = Session<RebalancingConfig>;
 
 later! { static DRAWERS: RebalancingVisit = rebalancing_below::rebalancing_drawers(tabs::drawers); }
 
-/// The lab.
+/// The lab's root component.
 #[component]
 pub fn RebalancingLab() -> Html {
     let session = use_session::<RebalancingConfig>();
@@ -41,7 +42,7 @@ pub fn RebalancingLab() -> Html {
     let curves = use_curves(config);
     let story = use_story(&session);
     let (frame, drawers) = (use_frame(super::LAB.id), use_later(&DRAWERS));
-    // Until the new run is there, everything shown belongs to the old one.
+    // Until the new run finishes, keep displaying the old one with its own configuration.
     let shown = work.output.as_ref().map(|run| if work.is_settled { config.clone() } else { run.shown_as(config) });
     let both = work.output.clone().zip(shown);
     let cause = both.as_ref().map(|(run, of)| (Rc::as_ptr(run) as usize, of.kind, of.at, of.key.clone()));
@@ -73,7 +74,7 @@ pub fn RebalancingLab() -> Html {
     frame.view(&session, page)
 }
 
-/// What moves, drawn and told, and what can be done.
+/// Renders the moved keys, their description and the action buttons.
 fn stage(
     session: &Rebalancing,
     shown: &RebalancingConfig,
@@ -105,7 +106,7 @@ fn stage(
     }
 }
 
-/// The picture, with what it shows in a sentence.
+/// Renders the visualisation with its caption.
 fn drawn(session: &Rebalancing, shown: &RebalancingConfig, run: &RebalancingRun, scene: &Scene) -> Html {
     let vm = scene.picture.as_ref();
     let on_select = {
@@ -121,7 +122,7 @@ fn drawn(session: &Rebalancing, shown: &RebalancingConfig, run: &RebalancingRun,
     }
 }
 
-/// The key that is asked about: where it is, and why.
+/// Renders the key lookup: the input field and the explanation of the key's owner.
 fn asked(session: &Rebalancing, shown: &RebalancingConfig, owners: Option<[u16; 2]>) -> Html {
     html! {
         <div class="asked">
@@ -131,7 +132,7 @@ fn asked(session: &Rebalancing, shown: &RebalancingConfig, owners: Option<[u16; 
     }
 }
 
-/// What is drawn, and who owns the key that is asked about: with very many tokens not to be found out twice.
+/// The view model and the owners of the looked-up key. Memoised, because both are expensive with many tokens.
 struct Scene {
     owners: Option<[u16; 2]>,
     picture: Option<PictureVm>,
@@ -155,7 +156,7 @@ fn shape(
     let label = format!("{} {}", strings::outcome(side, shown.at).join(" "), strings::drawn(vm.drawn));
     match &vm.shape {
         Shape::Cells(cells) => {
-            // On its own page, the picture has words beside it.
+            // On the lab's own page, the text beside the visualisation replaces this caption.
             let below = on_select.is_none().then(|| strings::below(side, shown.at, vm.drawn)).flatten();
             shard_grid::picture(cells, label, below.as_ref())
         }
@@ -171,7 +172,7 @@ fn shape(
     }
 }
 
-/// The changes, of which one is drawn.
+/// Renders the list of changes, from which the user selects one.
 fn changes(session: &Rebalancing, shown: &RebalancingConfig) -> Html {
     let entry = |(at, change): (usize, &faultline_model::placement::rebalance::Change)| {
         let session = session.clone();
@@ -189,7 +190,7 @@ fn changes(session: &Rebalancing, shown: &RebalancingConfig) -> Html {
     }
 }
 
-/// The picture of a scenario, to look at.
+/// Renders the static visualisation for a configuration.
 pub fn still_picture(config: &RebalancingConfig) -> Html {
     let run = RebalancingRun::of(config);
     let side = run.side(config.kind);

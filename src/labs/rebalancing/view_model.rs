@@ -1,4 +1,4 @@
-//! What is drawn of a change: the ring where nodes own ranges of hashes by tokens, else shards or keys as cells. Pure.
+//! Pure view model of a cluster change: a hash ring for token-based schemes, otherwise a grid of shards or keys.
 
 use faultline_model::placement::hash;
 use faultline_model::placement::rebalance::{ARCS_MAX, Followed, State};
@@ -9,42 +9,42 @@ use super::settings::Kind;
 use crate::viz::hash_ring::layout::{Dot, RingVm, ring};
 use crate::viz::shard_grid::{CELLS_MAX, Cell, CellMapVm, cell_map};
 
-/// How many keys are drawn on the ring, beside the one that is asked about.
+/// Number of keys drawn on the ring in addition to the looked-up key.
 const RING_KEYS: usize = 20;
-/// How many keys are drawn where there are no shards.
+/// Number of keys drawn for schemes without shards.
 const CELL_KEYS: usize = 120;
 
-/// A change, drawn.
+/// View model of one change.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PictureVm {
     pub shape: Shape,
     pub drawn: Drawn,
 }
 
-/// What is drawn.
+/// The kind of visualisation.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Shape {
-    /// A ring, with the names of its keys: first the one that is asked about.
+    /// A hash ring and the names of its keys, with the looked-up key first.
     Ring(Box<RingVm>, Vec<String>),
     Cells(CellMapVm),
 }
 
-/// What a part of the picture is, and how much is left out.
+/// Level of detail: what each element represents, and how many are omitted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Drawn {
-    /// All arcs.
+    /// All arcs of the ring.
     Arcs,
-    /// So many parts instead of so many arcs.
+    /// `n` equal segments in place of `total` arcs.
     Parts { n: u32, of: u32 },
     /// All shards.
     Shards,
-    /// Some of so many shards.
+    /// `n` of `total` shards.
     SomeShards { n: u32, of: u32 },
-    /// The first of so many keys.
+    /// The first `n` of `total` keys.
     Keys { n: u32, of: u32 },
 }
 
-/// Draws a change; without one, the state as it is.
+/// Builds the view model of change `at`, or of the unchanged cluster if there is no such change.
 pub fn picture(side: &Side, at: usize, key: &str, owners: Option<[u16; 2]>) -> Option<PictureVm> {
     let outcome = side.outcome.as_ref().ok()?;
     let before = outcome.states.get(at)?;
@@ -86,8 +86,8 @@ fn on_ring(side: &Side, at: usize, key: &str, owners: Option<[u16; 2]>) -> Pictu
     PictureVm { shape: Shape::Ring(Box::new(vm), names), drawn }
 }
 
-/// The shards: of a fixed number the middle of each equal part of the circle, of those that follow the data the last
-/// hash of each; of too many, evenly some.
+/// Builds the grid of shards, sampling evenly if there are too many. A fixed shard is represented by the midpoint of
+/// its hash range, and a dynamic one by its last hash.
 fn shards(kind: Kind, before: &State, after: &State) -> PictureVm {
     let of = after.n_shards as usize;
     let n = of.min(CELLS_MAX);
@@ -105,14 +105,14 @@ fn shards(kind: Kind, before: &State, after: &State) -> PictureVm {
     PictureVm { shape: Shape::Cells(cell_map(&cells, &nodes(before, after), None)), drawn }
 }
 
-/// Who owns a place of the circle.
+/// Returns the node that owns a position on the ring.
 fn owner(state: &State, place: u64) -> Option<u16> {
     let is_in =
         |arc: &&Arc| place.wrapping_sub(arc.start).wrapping_sub(1) <= arc.end.wrapping_sub(arc.start).wrapping_sub(1);
     state.arcs.iter().find(is_in).map(|arc| arc.node)
 }
 
-/// The numbers of all nodes that are there before or after, in order.
+/// Returns the ids of all nodes that exist before or after the change, in order.
 fn nodes(before: &State, after: &State) -> Vec<u16> {
     let mut nodes: Vec<u16> = before.nodes.iter().map(|(node, _)| node.id).collect();
     nodes.extend(after.nodes.iter().map(|(node, _)| node.id).filter(|id| !nodes.contains(id)).collect::<Vec<_>>());

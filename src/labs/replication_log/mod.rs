@@ -1,8 +1,9 @@
-//! The replication log lab: what a leader writes into its log, and what its followers' tables come to.
+//! Replication log lab: statement-based replication, logical (row-based) replication and write-ahead log shipping. It
+//! shows how non-deterministic statements make followers diverge.
 //!
-//! No time and no network: a leader with one small table executes a script, and each follower replays the log.
-//! `settings` are what a link carries, `run` puts it to the model, and `words` say what comes of it; `drawing` and
-//! `panels` are Yew.
+//! The lab has no time and no network: a leader with one small table executes a script, and each follower replays its
+//! log. `settings` maps the configuration to the query string, `run` runs the model and `strings` holds the UI strings.
+//! `svg` and `panels` (the page) are Yew.
 
 mod panels;
 mod run;
@@ -20,7 +21,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::REPLICATION_LOG;
 
-/// The lab's code.
+/// The lab's descriptor.
 pub const EXHIBIT: Exhibit = Exhibit {
     lab: LAB,
     keys: &lockable::<_, { n_lockable(LogConfig::SETTINGS) }>(LogConfig::SETTINGS),
@@ -41,12 +42,12 @@ pub const EXHIBIT: Exhibit = Exhibit {
 
 later! { pub static PICTURE: PictureQuery = replication_log_picture::replication_log_still(still); }
 
-/// The picture of a scenario, to look at.
+/// Renders the static visualisation for a query.
 fn still(shown: &PictureQuery) -> Html {
     svg::drawing(&run::outcome(&LogConfig::from_query(&shown.query).0), shown.room.is_narrow)
 }
 
-/// What can be hidden: the parts of the page by their class, each with its heading.
+/// Sections that an embed can hide, as (CSS class, heading).
 const PARTS: &[Knob] = &[("beside", strings::SETTINGS), ("twin", strings::TWIN), labs::PREDICTIONS, labs::TAKE];
 
 fn report(query: &str) -> Report {

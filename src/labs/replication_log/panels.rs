@@ -1,4 +1,5 @@
-//! The page: the log and the tables first, what makes them beside it.
+//! Page component of the replication log lab: the log and the replicas' tables, with the script and settings beside
+//! them.
 
 use std::rc::Rc;
 
@@ -28,7 +29,7 @@ static PANELS: Panels<LogConfig> = Panels {
     report: |of| strings::report(of, &run::outcome(of)),
 };
 
-/// The lab.
+/// The lab's root component.
 #[component]
 pub fn ReplicationLogLab() -> Html {
     let session = use_session::<LogConfig>();
@@ -60,7 +61,7 @@ pub fn ReplicationLogLab() -> Html {
     frame.view(&session, page)
 }
 
-/// What the picture shows, as lists and tables.
+/// Renders the contents of the visualisation as accessible lists and tables.
 fn twin(outcome: &ReplayOutcome) -> Html {
     html! {
         <section class="panel twin" aria-label={strings::TWIN}>
@@ -93,7 +94,7 @@ fn settings(session: &Session<LogConfig>) -> Html {
     }
 }
 
-/// Takes other statements, from the list or from the field.
+/// Returns the callback that sets the script, from either the list of examples or the text field.
 fn on_statements(session: &Session<LogConfig>) -> Callback<Given> {
     let session = session.clone();
     Callback::from(move |Given { text, is_gesture }| {
@@ -103,7 +104,7 @@ fn on_statements(session: &Session<LogConfig>) -> Callback<Given> {
     })
 }
 
-/// A choice of scripts that each make a point.
+/// Renders the selector of example scripts.
 fn named(session: &Session<LogConfig>, on_select: Callback<String>) -> Html {
     let now = session.config.statements.to_string();
     let mut options: Vec<(String, String)> =
@@ -129,7 +130,7 @@ fn log(outcome: &ReplayOutcome) -> Html {
     }
 }
 
-/// A replica's table; what its leader has otherwise is marked.
+/// Renders a replica's table, marking the cells that differ from the leader's.
 fn table_of(name: &str, replica: u8, own: &Table, outcome: &ReplayOutcome) -> Html {
     let differs = |row: u8, column: Column| {
         let is_it = |found: &&Difference| (found.replica, found.row, found.column) == (replica, row, column);

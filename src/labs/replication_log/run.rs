@@ -1,16 +1,16 @@
-//! Puts a configuration to the model.
+//! Runs the replication-log model and fingerprints its result.
 
 use faultline_model::prng::{Fnv1a, short_name};
 use faultline_model::replication_log::{Column, ReplayOutcome, Row, run};
 
 use super::settings::LogConfig;
 
-/// The log, and what everybody's table comes to.
+/// Returns the leader's log and the resulting table of every replica.
 pub fn outcome(config: &LogConfig) -> ReplayOutcome {
     run(&config.statements, &config.setting())
 }
 
-/// A short name of all that came of a script: the log, and every cell of every table.
+/// Returns a short hash of the log and of every cell in every table.
 pub fn fingerprint(outcome: &ReplayOutcome) -> String {
     let mut hash = Fnv1a::default();
     let mut line = |text: &str| {

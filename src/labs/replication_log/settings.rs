@@ -1,4 +1,4 @@
-//! What a run of the lab depends on, a row a setting.
+//! Settings of the replication log lab and their query-string encoding.
 
 use faultline_model::replication_log::{self, BadLine, LogKind, STORAGE_VERSION, Script, Substitutes, parse_script};
 
@@ -7,9 +7,9 @@ use crate::lab_kit::setting::{Choice, Config, Control, Count, Seed, Setting, Val
 use crate::platform::query::shortened;
 use crate::platform::query_values::{Choices, ours};
 
-/// The most followers: a third table shows nothing that two do not.
+/// Maximum number of followers. A third would show nothing new.
 const FOLLOWERS_MAX: u8 = 2;
-/// The statements of a link that says none.
+/// The default script.
 pub const STATEMENTS: &str = "insert author=ann at=NOW();insert author=bob;update likes=likes+1 where author=ann";
 
 const LOGS: Choices<Written> = &[
@@ -21,30 +21,29 @@ const LOGS: Choices<Written> = &[
     ("upgrade", Written::WriteAheadUpgrade),
 ];
 
-/// What the leader writes into its log, and who reads it.
+/// Format of the replication log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Written {
     Statement,
-    /// Statements, with what `NOW()` and `RANDOM()` came to.
+    /// Statements, with `NOW()` and `RANDOM()` replaced by their values.
     Values,
-    /// These, and the ids.
+    /// Like `Values`, but also with the generated ids.
     ValuesAndIds,
     Row,
     WriteAhead,
-    /// The same, and the followers store their pages in a later version.
+    /// Write-ahead log, with followers that run a newer storage version.
     WriteAheadUpgrade,
 }
 
-/// The lab's configuration.
 #[derive(Debug, Clone, PartialEq)]
 pub struct LogConfig {
-    /// 1 or 2.
+    /// Number of followers: 1 or 2.
     pub followers: u8,
     pub written: Written,
     pub statements: Script,
-    /// Of each replica's clock and chances.
+    /// Seed of each replica's clock and RNG.
     pub seed: u64,
-    /// The fingerprint of what whoever shared the link saw.
+    /// Fingerprint of the run at the time its URL was shared.
     pub trace: Option<String>,
 }
 
@@ -55,7 +54,7 @@ impl Default for LogConfig {
 }
 
 impl LogConfig {
-    /// How the statements are run.
+    /// Returns the model's settings for running the script.
     pub fn setting(&self) -> replication_log::Setting {
         let kind = match self.written {
             Written::Statement => LogKind::Statement(Substitutes::Nothing),
@@ -83,7 +82,7 @@ impl Config for LogConfig {
     keeps_trace!(trace);
 }
 
-/// What the leader is told to do.
+/// Codec for the script that the leader executes.
 struct Statements;
 
 impl Value<LogConfig> for Statements {
@@ -100,7 +99,7 @@ impl Value<LogConfig> for Statements {
         Control::Elsewhere
     }
 
-    /// Each line that cannot be read is noted, and the others are kept.
+    /// Reports each invalid line and keeps the others.
     fn take(&self, config: &mut LogConfig, text: &str, note: &mut dyn FnMut(String)) {
         let (statements, bad) = parse_script(text);
         config.statements = statements;

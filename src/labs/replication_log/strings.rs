@@ -1,4 +1,4 @@
-//! The lab's labels, and its outcome in sentences.
+//! UI strings and text report of the replication log lab.
 
 use faultline_model::placement::ring::letters;
 use faultline_model::replication_log::{Cause, Cell as Value, Difference, LogLine, ReplayOutcome};
@@ -18,7 +18,7 @@ pub const OWN_SCRIPT: &str = "your own script";
 pub const WRITTEN: &str = "The log";
 pub const LEADER: &str = "Leader A";
 pub const SEED_LABEL: &str = "Seed for the servers’ clocks and random numbers";
-/// In the picture: what Ana says, and what a server is.
+/// Name of the client. This and the following labels appear in the visualisation.
 pub const ANA: &str = "Ana";
 pub const POST: &str = "Post it";
 pub const LEADS: &str = "leader";
@@ -28,7 +28,7 @@ pub const DIFFER: &str = "The copies differ";
 pub const EMPTY: &str = "The script writes nothing into the log.";
 pub const RESET: &str = "Start over";
 
-/// Scripts that each make a point.
+/// Example scripts as (label, script), each of which demonstrates one effect.
 pub const SCRIPTS: [(&str, &str); 8] = [
     ("one post", "insert author=ana"),
     ("one post with its time: NOW()", "insert author=ana at=NOW()"),
@@ -65,12 +65,12 @@ pub fn follower(n: u8) -> String {
     format!("Follower {}", letters(n.into()))
 }
 
-/// The letter of a server; the leader has the number 0.
+/// Returns the letter that names a replica. The leader is replica 0.
 pub fn letter(replica: u8) -> String {
     letters(replica.into())
 }
 
-/// A text with at most so many letters.
+/// Truncates text to at most `max_chars` characters, including the ellipsis.
 pub fn shortened(text: &str, letters: usize) -> String {
     match text.chars().count() > letters {
         true => text.chars().take(letters.saturating_sub(1)).chain(['…']).collect(),
@@ -78,7 +78,7 @@ pub fn shortened(text: &str, letters: usize) -> String {
     }
 }
 
-/// The picture in a sentence.
+/// Describes the visualisation for screen readers.
 pub fn picture(outcome: &ReplayOutcome) -> String {
     let (n, followers) = (outcome.log.len(), outcome.followers.len());
     format!(
@@ -87,12 +87,12 @@ pub fn picture(outcome: &ReplayOutcome) -> String {
     )
 }
 
-/// What is not drawn.
+/// Says that `n` further entries are not shown.
 pub fn more(n: usize) -> String {
     format!("… and {n} more")
 }
 
-/// A line of the log, with its transaction.
+/// Formats a log entry, prefixed with its transaction.
 pub fn log_line(line: &LogLine) -> String {
     match line.transaction {
         Some(number) => format!("T{number}: {}", line.text),
@@ -100,7 +100,7 @@ pub fn log_line(line: &LogLine) -> String {
     }
 }
 
-/// Where the followers' tables differ and why, or that they do not; and what went otherwise than the script has it.
+/// Lists the model's remarks on the script, then says where and why the followers diverge, or that they agree.
 pub fn differences(outcome: &ReplayOutcome) -> Vec<String> {
     let mut lines: Vec<String> = outcome.remarks.iter().map(ToString::to_string).collect();
     if outcome.is_unreadable {
@@ -133,7 +133,7 @@ fn because(cause: Cause) -> &'static str {
     }
 }
 
-/// The outcome as lines of text; what evidence is held against.
+/// Formats the outcome as plain text. Evidence in the content files is checked against this report.
 pub fn report(config: &LogConfig, outcome: &ReplayOutcome) -> String {
     let mut lines = vec![format!("What the leader logs: {}", written(config.written))];
     lines.extend(outcome.log.iter().map(|line| format!("  {}", log_line(line))));

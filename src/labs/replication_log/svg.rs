@@ -1,5 +1,5 @@
-//! The picture: what Ana asks for becomes a line of the leader's log, the followers repeat it, and each server shows
-//! the table that it comes to.
+//! SVG of log replication: Ana's request becomes an entry in the leader's log, the followers replay it, and each
+//! replica shows its resulting table.
 
 use faultline_model::replication_log::{Column, ReplayOutcome, Table};
 use yew::prelude::*;
@@ -9,30 +9,31 @@ use crate::ui::widgets::{by_key, nothing};
 use crate::viz::avatar::{Mood, Speaker, person, says};
 use crate::viz::primitives::{machine_of_lines, text};
 
-/// So many lines of the log, and so many rows of a table are drawn. The lists below the picture have all.
+/// Maximum number of log entries drawn. `ROWS_MAX` is the same for table rows. The text view lists them all.
 const LINES_MAX: usize = 3;
 const ROWS_MAX: usize = 4;
-/// The widths of a table's columns, in percent.
+/// Widths of a table's columns, in per cent.
 const COLUMNS: [i32; 4] = [12, 30, 24, 34];
 
-/// Where things stand, in units of the picture.
+/// Dimensions of one layout, in SVG units.
 struct Frame {
     is_tall: bool,
     width: i32,
-    /// How wide a server is, and how large its name, its table and its log are written.
+    /// Width of a replica's box.
     server: i32,
+    /// Font sizes of a replica's name, its table and its log.
     letters: [i32; 3],
 }
 
 const WIDE: Frame = Frame { is_tall: false, width: 900, server: 270, letters: [30, 20, 15] };
 const TALL: Frame = Frame { is_tall: true, width: 358, server: 174, letters: [20, 14, 12] };
 
-/// The leader, its log, and the followers' tables.
+/// Renders the leader, its log and the followers' tables.
 pub fn drawing(outcome: &ReplayOutcome, is_narrow: bool) -> Html {
     let frame = if is_narrow { &TALL } else { &WIDE };
     let n = outcome.followers.len() as i32;
     let each = frame.height(outcome);
-    // Room for Ana, however little the servers have.
+    // The minimum height leaves space for Ana.
     let all = n * (each + 22);
     let height = if is_narrow { 2 * each + 76 } else { (all + 26).max(300) };
     let leader = if is_narrow { [frame.width - 8 - 226 / 2, 8 + each / 2] } else { [340, height / 2] };
@@ -67,7 +68,7 @@ pub fn drawing(outcome: &ReplayOutcome, is_narrow: bool) -> Html {
 }
 
 impl Frame {
-    /// How high each server is: as the fullest one needs.
+    /// Returns the height of every replica's box, which fits the largest table.
     fn height(&self, outcome: &ReplayOutcome) -> i32 {
         let [name, row, line] = self.letters;
         let tables = std::iter::once(&outcome.leader).chain(&outcome.followers);
@@ -77,7 +78,7 @@ impl Frame {
         name * 3 / 2 + n_lines * line * 3 / 2 + 18 + (n_rows + 1) * row * 8 / 5 + 4
     }
 
-    /// A server with the newest lines of the log and its table. The leader has the number 0.
+    /// Renders a replica with its latest log entries and its table. The leader is replica 0.
     fn server(&self, outcome: &ReplayOutcome, replica: u8, table: &Table, [x, y]: [i32; 2], height: i32) -> Html {
         let Frame { is_tall, letters: [name, row, line], .. } = *self;
         let width = if is_tall && replica == 0 { 226 } else { self.server };
@@ -86,7 +87,7 @@ impl Frame {
         let n_lines = outcome.log.len().min(LINES_MAX);
         let paper = [top + name * 3 / 2, n_lines.max(1) as i32 * line * 3 / 2 + 10];
         let written = outcome.log[outcome.log.len() - n_lines..].iter().enumerate().map(|(nth, line_of_log)| {
-            // A letter is about half as wide as it is high.
+            // A character is about half as wide as it is high.
             let entry = strings::shortened(&strings::log_line(line_of_log), (room * 2 / line - 1) as usize);
             html! {
                 <g key={nth}>
@@ -139,7 +140,7 @@ impl Frame {
         }
     }
 
-    /// Ana, who posts, and what comes of it.
+    /// Renders Ana and her request to the leader.
     fn ana(&self, outcome: &ReplayOutcome, [leader, y]: [i32; 2]) -> Html {
         if outcome.log.is_empty() {
             return nothing();

@@ -1,4 +1,4 @@
-//! Goals that the page marks: what a power cut may do, with which steps, and how fast.
+//! Challenge conditions of the crash recovery lab: atomicity, durability, the steps used and throughput.
 
 use faultline_model::maths::durability::saved_per_second;
 use faultline_model::storage::power_cut::{Cut, Force, Step};
@@ -7,7 +7,7 @@ use super::settings::SavedConfig;
 use super::strings;
 use crate::lab_kit::challenges::Condition;
 
-/// Marks one condition; none that this lab does not know.
+/// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, config: &SavedConfig, cuts: &[Cut]) -> Option<Condition> {
     let steps = &config.order.steps;
     let [whole, kept] = strings::promises(&config.plan(), cuts).map(|(_, broken)| broken.is_none() && !cuts.is_empty());

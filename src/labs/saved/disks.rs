@@ -1,16 +1,16 @@
-//! Disks as small frames with a bar for each page: solid bars are new, empty ones old, crossed ones garbage.
+//! Draws disk states as small boxes with a bar per page: solid for new, empty for old, and crossed for garbage.
 //!
-//! The outlines of a row are a handful of paths, so that five hundred disks are no more elements than one.
+//! All disks in a row share a few SVG paths, so 500 disks need no more elements than one.
 
 use faultline_model::storage::power_cut::{Fate, Page};
 use yew::prelude::*;
 
 use super::view_model::Found;
 
-/// How wide a disk can be drawn, widest first. It is two thirds as high.
+/// Candidate widths of a disk, widest first. Its height is two thirds of its width.
 const WIDTHS: [i32; 9] = [51, 42, 36, 27, 21, 15, 9, 6, 3];
 
-/// The disks of a row, in lines of equal length. They begin at `left`, around the height `y`.
+/// Renders a row's disks in lines of equal length, starting at `left` and centred on `y`.
 pub fn disks(found: &[Found], [left, y]: [i32; 2], [width, height]: [i32; 2]) -> Html {
     let n = found.len() as i32;
     let columns = |size: i32| (width / pitch(size)).max(1);
@@ -27,7 +27,7 @@ pub fn disks(found: &[Found], [left, y]: [i32; 2], [width, height]: [i32; 2]) ->
     outlines.view()
 }
 
-/// From one disk to the next, if they are that wide or high.
+/// Returns the distance between disks of the given width or height.
 fn pitch(size: i32) -> i32 {
     size + (size / 5).max(1)
 }
@@ -49,7 +49,7 @@ impl Outlines {
         let n = disk.pages.len() as i32;
         let bar = (width - 1) / n.max(1);
         if bar < 3 {
-            // Too small for bars.
+            // Too narrow for one bar per page.
             if disk.fate == Fate::New {
                 self.new += &outline([x, y], [width, height]);
             }

@@ -1,9 +1,10 @@
-//! The lab `saved`: a change of some pages, and a power cut at any moment. What does the disk still hold?
+//! Crash recovery lab: write-ahead logging, fsync and checkpoints. A transaction updates several pages, and the power
+//! may fail after any step. The lab shows which step orders preserve atomicity and durability.
 //!
-//! No luck is involved: the lab takes every step as the last one, and every disk that can be left then. `settings`
-//! are what a link carries, `order` is the order of the steps, and the model's cuts are the run. `picture` says what
-//! is seen of each row, `words` what it comes to, and `challenge` marks goals: all pure. `drawing`, `disks`, `view`
-//! and `below` are Yew.
+//! The runs use no randomness: the lab tries every crash point and every disk state that it can leave. `settings` maps
+//! the configuration to the query string, and `step_order` holds the order of the steps. `view_model` computes each
+//! row, `strings` holds the UI strings and `challenge` checks goals. These modules are pure. `svg`, `disks`, `view` and
+//! the lazy-loaded `tabs` are Yew.
 
 mod challenge;
 mod disks;
@@ -28,7 +29,7 @@ use settings::SavedConfig;
 
 const LAB: Lab = content::rows::SAVED;
 
-/// The lab's code.
+/// The lab's descriptor.
 pub const EXHIBIT: Exhibit = Exhibit {
     lab: LAB,
     keys: &lockable::<_, { n_lockable(SavedConfig::SETTINGS) }>(SavedConfig::SETTINGS),
@@ -49,14 +50,14 @@ pub const EXHIBIT: Exhibit = Exhibit {
 
 later! { pub static PICTURE: PictureQuery = saved_picture::saved_still(still); }
 
-/// The picture of a scenario, to look at.
+/// Renders the static visualisation for a query.
 fn still(shown: &PictureQuery) -> Html {
     let config = SavedConfig::from_query(&shown.query).0;
     let plan = config.plan();
     svg::drawing(&plan, &cuts(&plan, config.has_cut), shown.room.is_narrow, None)
 }
 
-/// What can be hidden: the parts of the page by their class, each with its heading.
+/// Sections that an embed can hide, as (CSS class, heading).
 const PARTS: &[Knob] = &[
     ("beside", strings::CONTROLS),
     ("program", strings::STEPS),
@@ -67,7 +68,7 @@ const PARTS: &[Knob] = &[
     labs::TAKE,
 ];
 
-/// A power cut after each step; none while the power stays on.
+/// Returns a power cut after each step, or none if power cuts are disabled.
 fn cuts(plan: &Plan, has_cut: bool) -> Vec<Cut> {
     if has_cut { power_cut::cuts(plan) } else { Vec::new() }
 }
@@ -79,7 +80,7 @@ fn report(query: &str) -> Report {
     Report { text: strings::report(&config, &cuts), fingerprint: fingerprint(&plan, &cuts), notes }
 }
 
-/// A short name of all disks that can be left, each with what became of the change.
+/// Returns a short hash of all possible disk states and their recovery results.
 fn fingerprint(plan: &Plan, cuts: &[Cut]) -> String {
     let mut hash = Fnv1a::default();
     for cut in cuts {

@@ -1,4 +1,4 @@
-//! What a run of the lab depends on, a row a setting.
+//! Settings of the crash recovery lab and their query-string encoding.
 
 use faultline_model::storage::power_cut::{Force, PAGES_MAX, Plan};
 use faultline_model::tick::Tick;
@@ -12,30 +12,29 @@ use crate::platform::query_values::Choices;
 
 const FORCES: Choices<Force> = &[("works", Force::Works), ("fails", Force::FailsOnce), ("lies", Force::Lies)];
 
-/// The lab's configuration.
 #[derive(Debug, Clone, PartialEq)]
 pub struct SavedConfig {
     pub order: Order,
-    /// Whether the power can fail.
+    /// Whether power cuts are simulated.
     pub has_cut: bool,
     pub n_pages: u8,
     pub has_checksum: bool,
     pub force: Force,
-    /// So many changes are forced at a time.
+    /// Number of changes per forced write (group commit).
     pub together: u32,
-    /// How long a force takes.
+    /// Duration of a forced write (fsync).
     pub takes: Tick,
-    /// Changes a second that are forced only from time to time, for the panel on speed and loss.
+    /// Changes per second under periodic flushing. Used only by the metrics tab.
     pub rate: u32,
-    /// How often they are forced.
+    /// Interval between periodic flushes.
     pub every: Tick,
-    /// How long a checkpoint takes, for the same panel.
+    /// Duration of a checkpoint. Used only by the metrics tab.
     pub checkpoint: Tick,
-    /// The mean time between failures, for the same panel.
+    /// Mean time between failures. Used only by the metrics tab.
     pub mtbf: Tick,
-    /// The row whose disks are listed.
+    /// Index of the row whose disk states are listed.
     pub row: u8,
-    /// The fingerprint of what whoever shared the link saw.
+    /// Fingerprint of the run at the time its URL was shared.
     pub trace: Option<String>,
 }
 
@@ -60,7 +59,7 @@ impl Default for SavedConfig {
 }
 
 impl SavedConfig {
-    /// How the change is saved.
+    /// Returns the model's plan for writing the change.
     pub fn plan(&self) -> Plan {
         let &SavedConfig { n_pages, has_checksum, force, .. } = self;
         Plan { steps: self.order.steps.clone(), n_pages, has_checksum, force }

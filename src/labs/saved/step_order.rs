@@ -1,4 +1,4 @@
-//! The order of the steps, and which of them the program leaves out.
+//! The order of the steps that write a change, and which steps are omitted.
 
 use faultline_model::storage::power_cut::Step;
 
@@ -7,7 +7,7 @@ use crate::platform::query::shortened;
 use crate::platform::query_values::{Choices, choice_word, parse_choice};
 use crate::study::shuffle::moved;
 
-/// The steps as links say them, in the order that is safe.
+/// Steps with their names in the query string, in the safe order.
 const STEPS: Choices<Step> = &[
     ("log", Step::Log),
     ("forcelog", Step::ForceLog),
@@ -16,15 +16,15 @@ const STEPS: Choices<Step> = &[
     ("forcepages", Step::ForcePages),
     ("clear", Step::Clear),
 ];
-/// What stands between the steps and those that are left out.
+/// Separates the executed steps from the omitted ones in the query string.
 const END: &str = "end";
 
-/// Every step once.
+/// An ordering of all steps, split into executed and omitted ones.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Order {
-    /// What the program does; at least one step.
+    /// The executed steps. Never empty.
     pub steps: Vec<Step>,
-    /// The others, as they stand below it.
+    /// The omitted steps, in display order.
     left_out: Vec<Step>,
 }
 
@@ -35,10 +35,10 @@ impl Default for Order {
 }
 
 impl Order {
-    /// Reads `pages-forcepages-saved`. Steps that are not named are left out.
+    /// Parses an order such as `pages-forcepages-saved`. Steps that are not named are omitted.
     ///
     /// # Errors
-    /// What was expected.
+    /// Returns a message if a step is unknown or repeated, or if no step is executed.
     pub fn parse(text: &str) -> Result<Order, String> {
         let (mut steps, mut n_done) = (Vec::new(), None);
         for word in text.split('-').map(str::trim) {
@@ -57,20 +57,21 @@ impl Order {
         Ok(Order { steps, left_out })
     }
 
-    /// As [`Order::parse`] reads it.
+    /// Formats the order as [`StepOrder::parse`] reads it.
     pub fn show(&self) -> String {
         let words = |steps: &[Step]| steps.iter().map(|step| choice_word(*step, STEPS)).collect::<Vec<_>>().join("-");
         let done = words(&self.steps);
         if self.left_out.is_sorted() { done } else { format!("{done}-{END}-{}", words(&self.left_out)) }
     }
 
-    /// All steps as they stand in a list, with none for the end of the program.
+    /// Returns all steps in display order, with `None` between the executed and the omitted ones.
     pub fn listed(&self) -> Vec<Option<Step>> {
         let [done, left_out] = [&self.steps, &self.left_out].map(|steps| steps.iter().copied().map(Some));
         done.chain([None]).chain(left_out).collect()
     }
 
-    /// The order once what stood at one place of the list stands at another. A program keeps at least one step.
+    /// Returns the order after moving a list entry from one index to another. Ignores a move that would leave no
+    /// executed step.
     pub fn moved(&self, by: [usize; 2]) -> Order {
         let places: Vec<usize> = (0..=STEPS.len()).collect();
         let listed = self.listed();
@@ -86,18 +87,18 @@ impl Order {
         self.steps.iter().position(is_meant)
     }
 
-    /// How often the program forces something to disk before it says “saved”, if it says so.
+    /// Returns the number of forced writes before the acknowledgement, or `None` if there is no acknowledgement.
     pub fn n_forces_before_told(&self) -> Option<u32> {
         let tell_at = self.place(|step| *step == Step::Tell)?;
         Some(self.steps[..tell_at].iter().filter(|step| is_force(step)).count() as u32)
     }
 
-    /// Whether the program says “saved” before anything is forced.
+    /// Returns whether the change is acknowledged before anything is forced to disk.
     pub fn is_told_early(&self) -> bool {
         self.n_forces_before_told() == Some(0)
     }
 
-    /// The same steps, with “saved” just before the first force or just after it.
+    /// Returns the order with the acknowledgement just before or just after the first forced write.
     pub fn with_told(&self, is_early: bool) -> Order {
         let mut order = self.clone();
         order.steps.retain(|step| *step != Step::Tell);
@@ -119,7 +120,7 @@ fn expected(text: &str) -> String {
     format!("expected some of {all}, each once, such as `pages-forcepages-saved`, not `{}`", shortened(text))
 }
 
-/// Some steps in a line.
+/// Formats steps as a comma-separated list.
 pub fn in_a_line(steps: &[Step]) -> String {
     steps.iter().map(|step| strings::step(*step)).collect::<Vec<_>>().join(", ")
 }

@@ -1,4 +1,4 @@
-//! The lab's labels, and its outcome in sentences.
+//! UI strings and text report of the crash recovery lab.
 
 use faultline_model::maths::durability::{checkpoint_cost, lost_max, lost_mean, saved_per_second};
 use faultline_model::maths::estimates::checkpoint_interval;
@@ -23,7 +23,7 @@ pub const FIGURES_HINT: &str = "The rows above need no luck. These figures do: e
 pub const FIGURES_HEAD: [&str; 3] = ["What", "Closed form", "Simulated"];
 pub const SETTINGS: &str = "Settings";
 pub const RESET: &str = "Start over";
-/// What stands in the place of the rows while no power cut is tried.
+/// Shown in place of the rows while power cuts are disabled.
 pub const CALM: &str = "The power stays on";
 
 pub const ORDER_LABEL: &str = "Order of the steps";
@@ -50,7 +50,7 @@ pub const LOST_MAX: &str = "Changes that a power cut loses, at worst";
 pub const INTERVAL: &str = "Best time between checkpoints, by Young’s formula";
 pub const COST: &str = "Time that checkpoints and repeated work cost";
 
-/// A step.
+/// Names a step.
 pub fn step(step: Step) -> &'static str {
     match step {
         Step::Log => "write the log",
@@ -62,7 +62,7 @@ pub fn step(step: Step) -> &'static str {
     }
 }
 
-/// What a kind of step means, in a few words.
+/// Returns a step's legend entry.
 pub fn meaning(step: Step) -> &'static str {
     match step {
         Step::Log => "Write a log first",
@@ -73,7 +73,7 @@ pub fn meaning(step: Step) -> &'static str {
     }
 }
 
-/// What comes of a force.
+/// Describes how a forced write behaves.
 pub fn force(force: Force) -> &'static str {
     match force {
         Force::Works => "all of it reaches the disk",
@@ -82,7 +82,7 @@ pub fn force(force: Force) -> &'static str {
     }
 }
 
-/// What a power cut does to the change: `6 of 8 half changed`.
+/// Summarises the recovery results of a power cut: `6 of 8 half changed`.
 pub fn outcome(fates: &mut dyn Iterator<Item = Fate>) -> String {
     let (mut n, mut n_new, mut n_half, mut n_lost) = (0, 0, 0, 0);
     for fate in fates {
@@ -105,12 +105,12 @@ pub fn outcome(fates: &mut dyn Iterator<Item = Fate>) -> String {
     }
 }
 
-/// A row in a line: `Power cut after write the pages: 6 of 8 half changed`.
+/// Formats one row: `Power cut after write the pages: 6 of 8 half changed`.
 pub fn line(plan: &Plan, cut: &Cut) -> String {
     format!("Power cut after {}: {}", step(cut.after), outcome(&mut cut.disks.iter().map(|disk| disk.fate(plan))))
 }
 
-/// The picture for those who do not see it.
+/// Describes the visualisation for screen readers.
 pub fn picture(plan: &Plan, cuts: &[Cut]) -> String {
     if cuts.is_empty() {
         return format!("{CALM}. The steps: {}.", in_a_line(&plan.steps));
@@ -119,14 +119,14 @@ pub fn picture(plan: &Plan, cuts: &[Cut]) -> String {
     format!("What the disk can hold. {}.", lines.join(". "))
 }
 
-/// Both promises, each with the first row that breaks it.
+/// Returns the two guarantees, atomicity and durability, each with the first row that violates it, if any.
 pub fn promises(plan: &Plan, cuts: &[Cut]) -> [(&'static str, Option<String>); 2] {
     let has = |cut: &Cut, fate| cut.disks.iter().any(|disk| disk.fate(plan) == fate);
     let broken = |fate| cuts.iter().find(|cut| has(cut, fate)).map(|cut| line(plan, cut));
     [(WHOLE, broken(Fate::Half)), (KEPT, broken(Fate::Lost))]
 }
 
-/// All different disks, and how many of them are wrong.
+/// Counts the distinct disk states and those that violate a guarantee.
 pub fn total(plan: &Plan, cuts: &[Cut]) -> String {
     let disks = all_disks(cuts);
     let n_with = |fate| disks.iter().filter(|disk| disk.fate(plan) == fate).count();
@@ -134,7 +134,7 @@ pub fn total(plan: &Plan, cuts: &[Cut]) -> String {
     format!("Different disks: {}. Half changed: {n_half}. Saved, but gone: {n_lost}", disks.len())
 }
 
-/// A disk in a row of the table: its pages, its log, the pages after the restart, and the outcome.
+/// Returns a disk state's table row: its pages, its log, the pages after recovery and the result.
 pub fn disk(plan: &Plan, disk: Disk) -> [String; 4] {
     let shown = |has: fn(Disk, u8) -> bool, missing: &str| {
         let blocks = (0..plan.n_pages).map(|page| if has(disk, page) { "2" } else { missing });
@@ -152,7 +152,7 @@ pub fn disk(plan: &Plan, disk: Disk) -> [String; 4] {
     [shown(Disk::has_page, "1"), log, after, fate.to_owned()]
 }
 
-/// A page after the restart.
+/// Returns the symbol of a page after recovery.
 pub fn page(page: Page) -> &'static str {
     match page {
         Page::Old => "1",
@@ -161,19 +161,19 @@ pub fn page(page: Page) -> &'static str {
     }
 }
 
-/// How many disks are not listed.
+/// Says that `n` further disk states are not listed.
 pub fn and_more(n: usize) -> String {
     format!("And {n} more.")
 }
 
-/// How many changes can be saved each second.
+/// Formats the maximum number of durable changes per second.
 pub fn per_second(config: &SavedConfig) -> String {
     let n_forces = config.order.n_forces_before_told().unwrap_or_default();
     let saved = saved_per_second(config.together, config.takes, n_forces);
     saved.map_or_else(|| "the disk sets no limit".to_owned(), grouped)
 }
 
-/// The closed forms of the figures that need luck, each with its name.
+/// Returns the closed forms for throughput, data loss and checkpointing, each with its label.
 pub fn closed_forms(config: &SavedConfig) -> [(&'static str, String); 5] {
     let &SavedConfig { rate, every, checkpoint, mtbf, .. } = config;
     let interval = checkpoint_interval(checkpoint, mtbf);
@@ -186,12 +186,12 @@ pub fn closed_forms(config: &SavedConfig) -> [(&'static str, String); 5] {
     ]
 }
 
-/// A share with one decimal.
+/// Formats a fraction as a percentage with one decimal.
 pub fn percent(share: f64) -> String {
     format!("{} %", fixed(share * 100.0, 1))
 }
 
-/// The outcome as lines of text, fit for a document; also what evidence is held against.
+/// Formats the outcome as plain text for export. Evidence in the content files is checked against this report.
 pub fn report(config: &SavedConfig, cuts: &[Cut]) -> String {
     let plan = config.plan();
     let mut lines = vec![format!("Steps: {}", in_a_line(&plan.steps))];
@@ -209,7 +209,7 @@ pub fn report(config: &SavedConfig, cuts: &[Cut]) -> String {
     lines.join("\n").replace('\u{a0}', " ")
 }
 
-/// Goals of challenges.
+/// Describes the challenge condition that limits the number of forced writes.
 pub fn goal_forces(n: u32) -> String {
     format!("Forces to disk: at most {n}")
 }

@@ -1,7 +1,7 @@
-//! The picture as SVG: a row for each step after which the power can fail, read from left to right.
+//! SVG table of power cuts, with one row per crash point, read from left to right.
 //!
-//! Solid cards are steps that were done, a jagged line is the power cut, and what it cut off is hatched. Then comes
-//! every disk that can be left, and what Ana finds at worst. Red only repeats what the words beside it say.
+//! Solid cards are completed steps, a jagged line marks the power cut, and the steps it prevented are hatched. Then
+//! follow all possible disk states and the worst result for Ana. Red only repeats what the adjacent text says.
 
 use faultline_model::storage::power_cut::{Cut, Page, Plan, Step};
 use yew::prelude::*;
@@ -12,22 +12,22 @@ use super::view_model::{Found, found, found_without_cut, worst};
 use crate::viz::avatar::{Mood, face};
 use crate::viz::primitives::{Rows, machine, pressable, tear, text};
 
-/// The sizes of an arrangement, in the picture's own units.
+/// Dimensions of one layout, in SVG units.
 struct Frame {
     width: i32,
     height: i32,
-    /// Above the first row, and the most from one row to the next.
+    /// Height of the header. `pitch` is the maximum distance between rows.
     head: i32,
     pitch: i32,
-    /// Where the program begins, how wide it is at most, and the most from one step to the next.
+    /// The list of steps: left edge, maximum width and maximum distance between steps.
     program: [i32; 3],
-    /// Where the disks begin, and how wide they are together.
+    /// Left edge and total width of the disk states.
     disks: [i32; 2],
-    /// The middle of Ana. Where there is no room for her, the outcome stands below the disks.
+    /// X coordinate of Ana's centre. If she does not fit, the outcome goes below the disks.
     ana: Option<i32>,
-    /// Where the outcome begins.
+    /// Left edge of the outcome.
     finding: i32,
-    /// The size of letters: of heads and notes, of the outcome.
+    /// Font sizes of headings and notes, and of the outcome.
     letters: [i32; 2],
     heads: [&'static str; 3],
 }
@@ -57,15 +57,15 @@ const NARROW: Frame = Frame {
     heads: ["The power fails", "Each disk, restarted", ""],
 };
 
-/// What a row shows: after how many steps the power fails, if it does, what stands below the program, and what is
-/// found.
+/// Contents of one row: the number of steps before the power cut, if any, the note below the steps, and the recovered
+/// disks.
 struct Row<'a> {
     cut: Option<usize>,
     note: &'static str,
     found: &'a [Found],
 }
 
-/// The picture. Its rows can be pressed if somebody listens.
+/// Renders the table of power cuts. Rows are clickable if `rows` is given.
 pub fn drawing(plan: &Plan, cuts: &[Cut], is_narrow: bool, rows: Option<&Rows>) -> Html {
     let frame = if is_narrow { &NARROW } else { &WIDE };
     let Frame { width, height, head, pitch, program, disks, finding, letters, heads, .. } = *frame;
@@ -113,7 +113,7 @@ impl Frame {
         }
     }
 
-    /// What Ana finds, with the pages of the worst disk if something is wrong.
+    /// Renders the outcome for Ana, with the pages of the worst disk if a guarantee is violated.
     fn finding(&self, found: &[Found], y: i32, height: i32) -> Html {
         let [_, letter] = self.letters;
         let worst = worst(found);
@@ -138,7 +138,7 @@ impl Frame {
         }
     }
 
-    /// While the power stays on: one row, and what the steps mean.
+    /// Renders the single row without a power cut, and the legend of the steps.
     fn calm(&self, plan: &Plan) -> Html {
         let mut shown: Vec<Step> = Vec::new();
         for step in &plan.steps {
@@ -166,14 +166,14 @@ impl Frame {
     }
 }
 
-/// What the program does from this place on, and after how many steps the power fails.
+/// Renders the steps, marking the power cut after `cut` of them.
 fn program(plan: &Plan, cut: Option<usize>, [x, y]: [i32; 2], size: [i32; 2]) -> Html {
     let step = size[0] / plan.steps.len() as i32;
     let card = |(at, instruction): (usize, &Step)| {
         let place = [x + step * at as i32 + step / 2, y];
         html! { <g key={at}>{ icon(*instruction, place, step * 7 / 10, cut.is_none_or(|cut| at < cut)) }</g> }
     };
-    // After the last step, the power fails at the edge.
+    // A power cut after the last step is drawn at the right edge.
     let torn = cut.map(|cut| tear([x + step * cut as i32, y], [x + size[0], size[1]]));
     html! {
         <g class="server">
@@ -184,7 +184,7 @@ fn program(plan: &Plan, cut: Option<usize>, [x, y]: [i32; 2], size: [i32; 2]) ->
     }
 }
 
-/// A step as a card of that size around a place. What tells the client is round.
+/// Renders a step's icon of the given size, centred on a point. The acknowledgement is round.
 fn icon(step: Step, [x, y]: [i32; 2], size: i32, is_done: bool) -> Html {
     let part = |percent: i32| size * percent / 100;
     let card = |class: &'static str| {
@@ -198,7 +198,7 @@ fn icon(step: Step, [x, y]: [i32; 2], size: i32, is_done: bool) -> Html {
         Step::Log => {
             drawn(&[('M', -26, -20), ('L', 26, -20), ('M', -26, 0), ('L', 26, 0), ('M', -26, 20), ('L', 8, 20)])
         }
-        // An arrow down to the disk.
+        // An arrow pointing down to the disk.
         Step::ForceLog | Step::ForcePages => drawn(&[
             ('M', 0, -28),
             ('L', 0, 12),
@@ -224,7 +224,7 @@ fn icon(step: Step, [x, y]: [i32; 2], size: i32, is_done: bool) -> Html {
     html! { <g {class} transform={format!("translate({x} {y})")}>{ shown }</g> }
 }
 
-/// A page after the restart.
+/// Renders a page after recovery.
 fn page_card(page: Page, [x, y]: [i32; 2], size: i32) -> Html {
     let class = match page {
         Page::New => "value",

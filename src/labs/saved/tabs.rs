@@ -1,4 +1,4 @@
-//! What is fetched once the picture stands: all that the lab offers below it.
+//! Lazy-loaded chunk of the crash recovery lab: the tabs below the visualisation.
 
 use std::rc::Rc;
 
@@ -22,22 +22,23 @@ use crate::ui::format::fixed;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{hint, nothing, panel, paragraph};
 
-/// The drawer with the disks of the chosen row.
+/// Id of the tab with the selected row's disk states.
 pub const DISKS_DRAWER: &str = "drawer-disks";
 const FIGURES_DRAWER: &str = "drawer-figures";
-/// So many disks of a row are listed, the worst ones first.
+/// Maximum number of disk states listed, worst first.
 const N_LISTED_MAX: usize = 16;
-/// So many power cuts and failures are played for the figures that need luck.
+/// Number of power cuts or failures in each Monte Carlo estimate.
 const N_PLAYED: u32 = 10_000;
-/// Where a power cut loses very many changes, fewer of them tell as much, and each costs more.
+/// Cap on simulated changes. When a power cut loses many, each trial costs more, and fewer are needed for the same
+/// precision.
 const N_CHANGES_MAX: u32 = 1_000_000;
 
-/// What the drawers are made from.
+/// Props of the lazy-loaded tabs.
 #[derive(Clone)]
 pub struct SavedVisit {
     pub session: Session<SavedConfig>,
     pub cuts: Rc<Vec<Cut>>,
-    /// Hears which row's disks are to be listed.
+    /// Called with the index of the row that the user selects.
     pub on_choose: Callback<usize>,
     pub frame: Frame,
 }
@@ -55,14 +56,13 @@ static PANELS: Panels<SavedVisit> = Panels {
     report: |of| strings::report(&of.session.config, &of.cuts),
 };
 
-/// All that the lab offers.
 pub fn drawers(of: &SavedVisit) -> Html {
     of.frame.drawers(of, &PANELS, &of.session.stamp(), |of| {
         of.session.config.to_signed_query(&fingerprint(&of.session.config.plan(), &of.cuts))
     })
 }
 
-/// The steps, to be put in order. Those below the end are left out.
+/// Renders the reorderable list of steps. Those below the end marker are omitted.
 fn program(session: &Session<SavedConfig>) -> Html {
     let order = session.config.order.clone();
     let name = |step: Option<_>| vec![Inline::Text(step.map_or(strings::END, strings::step).to_owned())];
@@ -76,7 +76,7 @@ fn program(session: &Session<SavedConfig>) -> Html {
     panel("program", strings::STEPS, vec![steps])
 }
 
-/// The rows as buttons, and the disks of the chosen one.
+/// Renders a button for each row, and the disk states of the selected one.
 fn disks(of: &SavedVisit, plan: &Plan) -> Html {
     let chosen = usize::from(of.session.config.row).min(of.cuts.len().saturating_sub(1));
     let button = |(at, cut): (usize, &Cut)| {
@@ -109,8 +109,8 @@ fn disks(of: &SavedVisit, plan: &Plan) -> Html {
     )
 }
 
-/// How fast changes are saved, and what is lost. Playing failures takes some milliseconds, so it waits until somebody
-/// looks.
+/// Renders throughput, data loss and checkpoint cost. The simulation takes several milliseconds, so it only runs while
+/// the tab is open.
 fn figures(session: &Session<SavedConfig>, is_open: bool) -> Html {
     let keys = ["together", "takes", "rate", "every", "checkpoint", "failure"];
     panel(
@@ -124,7 +124,7 @@ fn figures(session: &Session<SavedConfig>, is_open: bool) -> Html {
     )
 }
 
-/// The closed forms, and what was played beside them.
+/// Renders the closed forms next to the Monte Carlo estimates.
 fn played(config: &SavedConfig) -> Html {
     let &SavedConfig { rate, every, checkpoint, mtbf, .. } = config;
     let per_cut = (u64::from(rate) * every.0 / 1_000_000) as u32 + 1;

@@ -1,4 +1,5 @@
-//! The lab's page: the rows first, the story and the promises beside them, everything else below.
+//! Page component of the crash recovery lab: the table of power cuts, with the story and verdicts beside it and the
+//! tabs below.
 
 use faultline_model::storage::power_cut::{Cut, Plan};
 use web_sys::HtmlInputElement;
@@ -18,7 +19,7 @@ use crate::viz::primitives::{Rows, promises};
 
 later! { static DRAWERS: SavedVisit = saved_below::saved_drawers(tabs::drawers); }
 
-/// The lab.
+/// The lab's root component.
 #[component]
 pub fn SavedLab() -> Html {
     let session = use_session::<SavedConfig>();
@@ -27,7 +28,7 @@ pub fn SavedLab() -> Html {
     let config = &session.config;
     let shown: (Plan, bool) = (config.plan(), config.has_cut);
     let cuts = use_memo(shown.clone(), |(plan, has_cut)| -> Vec<Cut> { cuts(plan, *has_cut) });
-    // Rows come in one after the other when they change, but not when the page opens.
+    // Animate the rows when they change, but not on the first render.
     let run = fingerprint(&shown.0, &cuts);
     let opened = use_state(|| run.clone());
     let on_choose = {
@@ -65,7 +66,7 @@ pub fn SavedLab() -> Html {
     frame.view(&session, page)
 }
 
-/// Whether “saved” is said before anything is forced.
+/// Renders the checkbox that moves the acknowledgement before the first forced write.
 fn early(session: &Session<SavedConfig>) -> Html {
     let onchange = {
         let session = session.clone();

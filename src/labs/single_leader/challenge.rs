@@ -1,4 +1,4 @@
-//! What the conditions of the lab's challenges mean.
+//! Challenge conditions of the single-leader lab.
 
 use faultline_model::checks::Property;
 use faultline_model::decimal::Decimal;
@@ -15,7 +15,7 @@ use crate::lab_kit::sim::counterexample::goal;
 use crate::lab_kit::sim::scenario::Scripted;
 use crate::lab_kit::sim::{Experiment, strings as labels};
 
-/// Marks one condition; none that this lab does not know.
+/// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, config: &LeaderConfig, experiment: &Experiment) -> Option<Condition> {
     if let Some(property) = promise(name) {
         let is_met = !experiment.breaks(property) && value == "kept";
@@ -50,8 +50,8 @@ pub fn condition(name: &str, value: &str, config: &LeaderConfig, experiment: &Ex
     Some(Condition { words: labels::goal(label, relation, value, &shown), is_met })
 }
 
-/// One more replica that loses an acknowledged write if it crashes for good, right after a client was told something;
-/// and when.
+/// Finds a replica and a time, just after a response to a client, at which one more permanent crash would lose an
+/// acknowledged write.
 fn losing_crash(config: &LeaderConfig, experiment: &Experiment) -> Option<(u8, Tick)> {
     let answers =
         experiment.recording.operations().iter().filter(|it| it.outcome.is_done()).filter_map(|it| it.returned);
@@ -76,7 +76,7 @@ fn promise(name: &str) -> Option<Property> {
     })
 }
 
-/// What is counted, in words; how many there are, or how many microseconds; and how that is said.
+/// Returns the label of the quantity that `subject` names, its value (a count or microseconds) and that value as text.
 fn counted(subject: &str, config: &LeaderConfig, experiment: &Experiment) -> Option<(&'static str, u64, String)> {
     let recording = &*experiment.recording;
     let cost = Cost::of(config, experiment, recording.end());
@@ -98,13 +98,13 @@ fn counted(subject: &str, config: &LeaderConfig, experiment: &Experiment) -> Opt
     }
 }
 
-/// How many writes or reads were done: whoever refuses work solves nothing.
+/// Returns the number of successful writes or reads, so that rejecting requests cannot solve a challenge.
 fn n_done(recording: &dyn Recording, is_write: bool) -> usize {
     let of_kind = recording.operations().iter().filter(|it| it.action.is_write() == is_write);
     of_kind.filter(|it| it.outcome.is_done()).count()
 }
 
-/// Milliseconds with decimals, in microseconds.
+/// Parses decimal milliseconds into microseconds.
 fn us(text: &str) -> Option<u64> {
     let number: Decimal = text.parse().ok()?;
     u64::try_from(u128::from(number.digits()) * 1_000 / number.unit()).ok()
@@ -116,7 +116,7 @@ mod tests {
     use crate::content::challenges_of;
     use crate::lab_kit::setting::Config;
 
-    /// The conditions of a challenge that its start does not meet with other settings.
+    /// Returns the conditions of a challenge that are unmet after applying `settings` to its start.
     fn open(id: &str, settings: &[(&str, &str)]) -> Vec<String> {
         let challenge = challenges_of(super::super::LAB.id).iter().find(|it| it.id == id).expect(id);
         let is_kept = |part: &&str| !settings.iter().any(|(key, _)| part.starts_with(&format!("{key}=")));

@@ -1,4 +1,4 @@
-//! Which settings stand together: the sizes, reading, replacing the leader, the network.
+//! Groups the single-leader lab's settings into panels: cluster size, reads, failover and network.
 
 use yew::prelude::*;
 
@@ -10,23 +10,23 @@ use crate::ui::widgets::panel;
 
 type Leaders = Session<LeaderConfig>;
 
-/// The two sliders.
+/// Renders the sliders for the number of followers and of synchronous followers.
 pub fn sizes(session: &Leaders) -> Html {
     fields(session, "sizes", &["followers", "acks"])
 }
 
-/// How far followers lag, and who answers reads.
+/// Renders the settings for replication lag and read routing.
 pub fn reading(session: &Leaders) -> Html {
     panel("reading", strings::READING, vec![fields(session, "", &["reads", "ask", "lag", "apply"])])
 }
 
-/// How a leader is found to be gone, and replaced.
+/// Renders the settings for failure detection and failover.
 pub fn replacing(session: &Leaders) -> Html {
     let keys = ["failover", "ping", "timeout", "majority", "fencing", "standby", "service"];
     panel("replacing", strings::REPLACING, vec![fields(session, "", &keys)])
 }
 
-/// The network and its luck.
+/// Renders the network settings and the seed.
 pub fn network(session: &Leaders) -> Html {
     panel("network", strings::NETWORK, vec![fields(session, "", &["lat", "loss", "dup", "seed"])])
 }

@@ -1,4 +1,4 @@
-//! What losing the leader costs: counted, and compared with the same steps under other settings.
+//! Panel on the cost of losing the leader, compared across reruns of the scenario under other settings.
 
 use faultline_model::scenario::write_steps;
 use faultline_model::tick::Tick;
@@ -14,7 +14,7 @@ use crate::platform::route::Route;
 use crate::ui::table::{Row, head, row, table};
 use crate::ui::widgets::{hint, panel};
 
-/// The panel.
+/// Renders the failover comparison.
 pub fn failover_panel(config: &LeaderConfig, experiment: &Experiment) -> Html {
     let line = |(variant, cost): (Variant, Cost)| {
         let cells = vec![

@@ -1,6 +1,8 @@
-//! The lab's living run: Ana writes 1, 2, 3 and so on to whoever leads, and Ben reads after each.
+//! Live mode of the single-leader lab: Ana writes 1, 2, 3 and so on to the current leader, and Ben reads after each
+//! write.
 //!
-//! Where Ana waits for no follower, the leader sends its log in batches: what was not sent yet dies with it.
+//! With asynchronous replication the leader ships its log in batches, so a crash loses the entries that it has not sent
+//! yet.
 
 use faultline_model::closed_loop::{Phase, play};
 use faultline_model::history::Value;
@@ -13,12 +15,12 @@ use crate::lab_kit::live::{
     Words, ask_leader, name, with_people,
 };
 
-/// How many entries of a log are shown.
+/// Number of log entries shown in the wide and in the tall layout.
 const N_CARDS: (usize, usize) = (4, 3);
-/// How long a leader that waits for nobody gathers what it sends.
+/// Batching interval of asynchronous replication.
 const BATCH: Tick = Tick(24_000);
-/// How long people wait for an answer, and from one round to the next.
 const PATIENCE: Tick = Tick(30_000);
+/// Time between rounds of one write and one read.
 const PERIOD: Tick = Tick(30_000);
 
 impl Living for LeaderConfig {
@@ -90,7 +92,7 @@ impl Living for LeaderConfig {
             let log = Log { is_down: !moment.is_up, leads: term.is_some(), notes, entries };
             logs.see(moment.at, moment.replica, log, term, replica.entries().map(|(entry, _)| entry.op));
         });
-        // In a leader's log everything stays, unless another one takes over.
+        // An entry in the leader's log counts as committed unless another leader takes over.
         let firm = |felt: &[Felt]| {
             let writes = felt.iter().filter(|felt| !felt.is_read);
             writes.filter_map(|felt| Some((felt.values[0]?, felt.asked))).collect()
@@ -127,7 +129,7 @@ impl LeaderConfig {
     }
 }
 
-/// What a message between servers shows, and whether it belongs to a write.
+/// Returns the glyph of a message between replicas, and whether it is part of a write.
 fn shown(message: &Message) -> Option<(Sign, bool)> {
     let card = |value: Option<&Value>| Sign::Card(Card { value: Value::number(value), look: Look::New });
     match message {
@@ -161,7 +163,7 @@ fn why((heard, at, gone): Asked, logs: &Logs) -> String {
     }
 }
 
-/// The first server above, the others below it; people's cables end at whoever leads.
+/// Lays out the first replica above the others, with the clients linked to the current leader.
 fn board(n: u8, leader: u8, is_tall: bool) -> Board {
     let mut board = Board { is_tall, n_cards: if is_tall { N_CARDS.1 } else { N_CARDS.0 }, ..Board::default() };
     let n_below = f64::from(n - 1);
@@ -248,7 +250,7 @@ fn board(n: u8, leader: u8, is_tall: bool) -> Board {
         board.link(ana, End::Server(leader), left, false);
         board.link(ben, End::Server(leader), right, false);
     }
-    // Between neighbours below.
+    // Link adjacent replicas in the lower row.
     for place in 1..n - 1 {
         let (one, other) = (board.servers[usize::from(place)], board.servers[usize::from(place) + 1]);
         let y = one.at.1 + 8.0;

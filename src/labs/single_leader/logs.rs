@@ -1,4 +1,4 @@
-//! Every replica's log at the playhead: a row a replica, a column an index.
+//! Table of every replica's log at the playhead, with a row per replica and a column per log index.
 
 use faultline_model::ids::{Endpoint, OpId};
 use faultline_model::protocols::single_leader::{Entry, Note, Replica, SingleLeader};
@@ -15,35 +15,36 @@ use crate::ui::table::{Row, table, text};
 use crate::ui::widgets::{hint, panel};
 use crate::viz::strings::called;
 
-/// The most indices that are shown; the last ones.
+/// Maximum number of log indices shown. The latest ones are kept.
 const SHOWN_MAX: usize = 12;
 
-/// How an entry stands at a replica.
+/// Status of a log entry on one replica.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Stage {
-    /// Its reads see it.
+    /// Applied, and so visible to reads.
     Applied,
-    /// It is held, and its reads do not see it yet.
+    /// Stored, but not yet visible to reads.
     Held,
-    /// It was held, and is gone.
+    /// Stored earlier and then discarded.
     Discarded,
 }
 
-/// An entry of a replica's log.
+/// A log entry as shown in the table.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Cell {
-    /// `x=1`.
+    /// The write, such as `x=1`.
     pub text: String,
     pub term: u16,
     pub stage: Stage,
-    /// Whether its client was told that it is done.
+    /// Whether the write was acknowledged to its client.
     pub is_told: bool,
 }
 
-/// The logs of the replicas, by index from 1; a cell may hold an entry and, below it, those that were discarded.
+/// Log entries by replica and position, starting with log index 1. A position holds its current entry, if any, followed
+/// by those discarded there.
 pub type Logs = Vec<Vec<Vec<Cell>>>;
 
-/// The logs at a time.
+/// Returns all replicas' logs at time `at`.
 pub fn logs(config: &LeaderConfig, at: Tick) -> Logs {
     let run = run_until(&config.protocol(), &config.setup(), at);
     let replicas = (0..).zip(&run.replicas);
@@ -78,7 +79,7 @@ fn cell(entry: &Entry, stage: Stage, run: &Run<SingleLeader>) -> Cell {
     Cell { text, term: entry.term.number, stage, is_told: is_told(entry.op) }
 }
 
-/// What a replica has discarded, with the index from 1.
+/// Returns the entries that a replica has discarded, with their 1-based log indices.
 fn discarded(run: &Run<SingleLeader>, id: u8) -> impl Iterator<Item = (usize, &Entry)> {
     run.trace.events.iter().filter_map(move |event| match event.what {
         EventKind::Noted { replica, note } if replica == id => match run.trace.notes.get(note as usize)? {
@@ -89,7 +90,7 @@ fn discarded(run: &Run<SingleLeader>, id: u8) -> impl Iterator<Item = (usize, &E
     })
 }
 
-/// The panel.
+/// Renders the table of logs at time `at`.
 pub fn log_panel(config: &LeaderConfig, at: Tick) -> Html {
     let logs = logs(config, at);
     let n = logs.iter().map(Vec::len).max().unwrap_or_default();

@@ -1,8 +1,10 @@
-//! The single-leader lab: one leader, its followers and the log between them.
+//! Single-leader (primary–backup) replication lab: synchronous and asynchronous followers, replication lag and its read
+//! anomalies, failover, lost writes and split brain.
 //!
-//! `settings` are what a link carries. `run` puts it to the model: the simulated cluster, what a failover costs, and
-//! the same steps under other settings. `logs` reads the replicas' logs at the playhead. `words` says what comes of it,
-//! `challenge` what goals ask; the rest is Yew.
+//! `settings` maps the configuration to the query string. `run` simulates the cluster, measures the cost of failover
+//! and reruns the scenario under other settings. `logs` shows the replicas' logs at the playhead, and `live` implements
+//! live mode. `strings` holds the UI strings and `challenge` checks goals. The rest is Yew: `view`, `controls`, and the
+//! lazy-loaded `tabs` with `failover`.
 
 mod challenge;
 mod controls;
@@ -26,7 +28,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::SINGLE_LEADER;
 
-/// The lab's code.
+/// The lab's descriptor.
 pub const EXHIBIT: Exhibit = Exhibit {
     lab: LAB,
     keys: &lockable::<_, { n_lockable(LeaderConfig::SETTINGS) }>(LeaderConfig::SETTINGS),
@@ -50,13 +52,13 @@ pub const EXHIBIT: Exhibit = Exhibit {
 
 later! { pub static PICTURE: PictureQuery = single_leader_picture::single_leader_still(still); }
 
-/// The picture of a scenario, to look at.
+/// Renders the static visualisation for a query.
 fn still(shown: &PictureQuery) -> Html {
     crate::lab_kit::live::still::<LeaderConfig>(shown)
         .unwrap_or_else(|| view::picture(&LeaderConfig::from_query(&shown.query).0, shown.room.picture()))
 }
 
-/// What can be hidden: the parts of the page by their class, each with its heading.
+/// Sections that an embed can hide, as (CSS class, heading).
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
     ("beside", strings::SIZES),

@@ -1,4 +1,4 @@
-//! The run of a configuration, what its failovers cost, and the same steps under other settings.
+//! Runs the single-leader cluster, measures the cost of its failovers and reruns the scenario under other settings.
 
 use faultline_model::checks::{Past, Property, consistent_prefix, one_leader};
 use faultline_model::counterexample::{Question, Scope};
@@ -14,31 +14,32 @@ use super::settings::LeaderConfig;
 use crate::lab_kit::sim::Experiment;
 use crate::lab_kit::sim::client_stats::Latencies;
 
-/// How long a cold standby takes to start where the page compares.
+/// Start-up time of a cold standby in the comparison.
 const COLD: Tick = Tick(60_000);
 
-/// A setting that the same steps are run under.
+/// A variation of the settings under which the scenario is rerun.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Variant {
     AsSet,
     Hot,
     Cold,
     Asynchronous,
-    /// One follower must hold a write.
+    /// Semi-synchronous: one follower must acknowledge each write.
     OneFollower,
     NoFailover,
 }
 
-/// What a run cost.
+/// Availability, durability and latency metrics of a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Cost {
-    /// How long nobody led who reached the followers that must confirm a write, up to the end of the page's own run.
+    /// Time during which no leader could reach enough followers to acknowledge a write, up to the end of the user's own
+    /// run.
     pub without_leader: Tick,
-    /// How often another replica took over.
+    /// Number of times that another replica became leader.
     pub n_failovers: usize,
-    /// Writes whose clients do not know whether they took effect.
+    /// Number of writes whose outcome is unknown to their client.
     pub n_writes_unanswered: usize,
-    /// Writes that were acknowledged and are gone.
+    /// Number of acknowledged writes that were lost.
     pub n_writes_lost: usize,
     pub writes: Option<Latencies>,
     pub reads: Option<Latencies>,
@@ -48,7 +49,7 @@ impl Variant {
     pub const ALL: [Variant; 6] =
         [Variant::AsSet, Variant::Hot, Variant::Cold, Variant::Asynchronous, Variant::OneFollower, Variant::NoFailover];
 
-    /// The same steps under this setting.
+    /// Returns the configuration with this variation applied.
     fn of(self, config: &LeaderConfig) -> LeaderConfig {
         let mut config = config.clone();
         match self {
@@ -66,25 +67,25 @@ impl Variant {
     }
 }
 
-/// How a promise can be broken under these settings.
+/// Returns the specification of a search for a counterexample to `property`.
 pub fn question(config: &LeaderConfig, property: Property) -> Question<SingleLeader> {
     let question = Question::new(config.protocol(), config.setup(), config.followers + 1, property);
     Question { scope: Scope { special: 1, ..question.scope }, ..question }
 }
 
-/// Runs the cluster.
+/// Runs the cluster and checks its properties.
 pub fn experiment(config: &LeaderConfig) -> Experiment {
     let experiment = unjudged(config);
     judge(&experiment);
     experiment
 }
 
-/// The same, to be judged later.
+/// Runs the cluster without checking its properties yet.
 pub fn unjudged(config: &LeaderConfig) -> Experiment {
     Experiment::of(&config.protocol(), &config.setup(), config.followers + 1)
 }
 
-/// Judges a run, also by what only leaders can break.
+/// Checks a run, including the properties specific to leaders: one leader at a time, and consistent prefix reads.
 pub fn judge(experiment: &Experiment) {
     let recording = &*experiment.recording;
     experiment.judged_also(|| {
@@ -92,7 +93,7 @@ pub fn judge(experiment: &Experiment) {
     });
 }
 
-/// What each setting costs; `own` is the page's run.
+/// Returns the cost under each variation. `current` is the run of the user's own settings.
 pub fn compared(config: &LeaderConfig, own: &Experiment) -> Vec<(Variant, Cost)> {
     let until = own.recording.end();
     let cost = |variant: Variant| {
@@ -106,7 +107,7 @@ pub fn compared(config: &LeaderConfig, own: &Experiment) -> Vec<(Variant, Cost)>
 }
 
 impl Cost {
-    /// What a run cost, up to a time.
+    /// Measures a run, counting the time without a leader up to `until`.
     pub fn of(config: &LeaderConfig, experiment: &Experiment, until: Tick) -> Cost {
         let recording = &*experiment.recording;
         let of = |is_write| {
@@ -130,10 +131,10 @@ fn is_answered(operation: &Operation) -> bool {
     operation.outcome.is_answer()
 }
 
-/// How often a replica has taken over from another one.
+/// Counts how often a replica took over leadership from another.
 fn n_failovers(reigns: &[Reign]) -> usize {
     let terms = reigns.iter().filter(|reign| reign.term > 1);
-    // One that restarts leads on in its old term.
+    // A leader that restarts resumes its old term, which is not a failover.
     let is_first = |reign: &&Reign| {
         let is_same = |other: &&Reign| (other.term, other.replica) == (reign.term, reign.replica);
         reigns.iter().find(is_same).is_some_and(|first| first.from == reign.from)
@@ -141,7 +142,7 @@ fn n_failovers(reigns: &[Reign]) -> usize {
     terms.filter(is_first).count()
 }
 
-/// How often the steps crash a replica that leads.
+/// Counts the scenario's crashes that hit the current leader.
 pub fn n_leader_crashes(recording: &dyn Recording) -> usize {
     let crashes = recording.steps().iter().filter_map(|step| match step.deed {
         Action::Crash(replica) => Some((replica, step.at)),
@@ -154,8 +155,8 @@ pub fn n_leader_crashes(recording: &dyn Recording) -> usize {
     crashes.filter(ended).count()
 }
 
-/// How long a write takes that nothing delays, if all messages take the same time: to the leader, its service, to the
-/// followers that must hold it and back. Nothing where times differ.
+/// Returns the closed-form latency of an undelayed write: the client's round trip, the leader's service time and the
+/// round trip to the synchronous followers. Returns `None` unless latency is constant.
 pub fn exact_write(config: &LeaderConfig) -> Option<Tick> {
     let client = 2 * config.setup().network.client_delay.0;
     match config.latency {

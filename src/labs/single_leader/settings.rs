@@ -1,4 +1,4 @@
-//! What a run of the lab depends on, a row a setting.
+//! Settings of the single-leader lab and their query-string encoding.
 
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::latency::Latency;
@@ -16,19 +16,17 @@ use crate::lab_kit::sim::scenario::{self, Script, Scripted};
 use crate::platform::query::{self, Fields};
 use crate::platform::query_values::{Choices, millionths, n_clients, parse_latency, parse_span, steps_pair};
 
-/// The most followers.
 const FOLLOWERS_MAX: u8 = 5;
-/// How long a client waits for an answer.
 pub const PATIENCE: Tick = Tick(100_000);
-/// What happens unless the link says otherwise: a read that comes too early, one that does not, and a leader that dies.
+/// The default scenario: a stale read, a fresh read and a leader crash.
 pub const STEPS: &str = "0 write c0 x=1;30 write c0 x=2;36 read c1 x;60 read c2 x;80 crash r0;150 write c1 x=3;\
                          180 restart r0;240 read c0 x";
-/// How often a leader sends again what is not acknowledged.
+/// Interval at which the leader retransmits unacknowledged entries.
 const RETRY: Tick = Tick(30_000);
 
-/// The shortest and the longest time for pings, time-outs and the start of a standby.
+/// Range of the ping interval, the failover timeout and the standby's start-up time.
 const SPAN: (Tick, Tick) = (Tick::MILLISECOND, Tick(10_000_000));
-/// The longest time that a write may keep the leader busy.
+/// Maximum service time of a write at the leader.
 const SERVICE_MAX: Tick = Tick(1_000_000);
 
 const APPLY: Choices<Apply> = &[("log", Apply::InOrder), ("key", Apply::PerKey)];
@@ -36,32 +34,31 @@ const READS: Choices<Reads> =
     &[("any", Reads::Any), ("leader", Reads::Leader), ("own", Reads::OwnFromLeader), ("wait", Reads::WaitForVersion)];
 const ASK: Choices<Routing> = &[("own", Routing::Own), ("stay", Routing::Sticky), ("turn", Routing::Rotate)];
 
-/// The keys that links had when the replication log was a part of this lab.
+/// Query keys that belong to the replication log lab but still appear in old URLs of this one.
 const MOVED: [&str; 2] = ["log", "script"];
-/// The leader never waits for more followers than there are.
+/// Lens for the number of followers. It also caps `acks` at that number.
 const FOLLOWERS: Place<LeaderConfig, u8> =
     Place { get: |of| of.followers, set: |of, followers| *of = of.with_followers(followers) };
 
-/// The lab's configuration.
 #[derive(Debug, Clone, PartialEq)]
 pub struct LeaderConfig {
-    /// 1 to [`FOLLOWERS_MAX`].
+    /// Number of followers, from 1 to [`FOLLOWERS_MAX`].
     pub followers: u8,
-    /// How many followers must hold a write before its client is told; 0 to `followers`.
+    /// Number of followers that must store a write before it is acknowledged, from 0 to `followers`.
     pub acks: u8,
-    /// From receiving an entry to showing it.
+    /// Replication lag: the delay between a follower receiving an entry and applying it.
     pub lag: Latency,
     pub apply: Apply,
     pub reads: Reads,
     pub ask: Routing,
     pub has_failover: bool,
     pub failover: Failover,
-    /// How long a write keeps the leader busy.
+    /// Service time of a write at the leader.
     pub service: Tick,
     pub latency: Latency,
-    /// In percent.
+    /// Message loss in per cent.
     pub loss: Decimal,
-    /// In percent.
+    /// Message duplication in per cent.
     pub duplication: Decimal,
     pub script: Script,
 }
@@ -93,7 +90,7 @@ impl Default for LeaderConfig {
 }
 
 impl LeaderConfig {
-    /// The protocol with these settings.
+    /// Returns the single-leader protocol.
     pub fn protocol(&self) -> SingleLeader {
         SingleLeader {
             acks: self.acks,
@@ -107,7 +104,7 @@ impl LeaderConfig {
         }
     }
 
-    /// The cluster and what happens to it.
+    /// Returns the cluster and scenario.
     pub fn setup(&self) -> Setup {
         let network = NetworkSetup {
             latency: self.latency,
@@ -124,14 +121,14 @@ impl LeaderConfig {
             network,
             patience: PATIENCE,
             routing: self.ask,
-            // One more round of all that goes on in the background.
+            // Allow for one more round of retransmission and failover.
             settle: Tick(40_000 + watch),
             steps: self.script.steps.clone(),
             ..Setup::default()
         }
     }
 
-    /// With another number of followers; no more of them are waited for.
+    /// Returns the configuration with another number of followers, capping `acks` at it.
     pub fn with_followers(&self, followers: u8) -> Self {
         LeaderConfig { followers, acks: self.acks.min(followers), ..self.clone() }
     }
@@ -152,7 +149,8 @@ impl Scripted for LeaderConfig {
         self.followers + 1
     }
 
-    /// A run of one's own is met at its end, the default one where a write is done and on its way.
+    /// Starts the playhead at the end of a custom scenario. In the default one, starts it when a write is acknowledged
+    /// but still replicating.
     fn opening(&self, end: Tick) -> Tick {
         let is_default = steps_pair(&self.script.steps, STEPS).is_none();
         if is_default { Tick(32_000) } else { end }
@@ -214,7 +212,7 @@ impl Config for LeaderConfig {
 
     keeps_trace!(script.trace);
 
-    /// Says where the replication log has gone, with the link that shows there what this one showed here.
+    /// Warns about keys that belong to the replication log lab, and gives the equivalent URL there.
     fn note_moved(fields: &mut Fields) {
         let moved = MOVED.map(|key| (key, fields.take_text(key)));
         let there: Vec<_> = moved.into_iter().filter_map(|(key, value)| Some((key, value?))).collect();
@@ -227,10 +225,10 @@ impl Config for LeaderConfig {
     }
 }
 
-/// A standby that serves at once.
+/// Query value for a hot standby, which serves immediately.
 const HOT: &str = "hot";
 
-/// Reads how long a standby takes to start: `hot`, or how long a cold one takes.
+/// Parses a standby's start-up time: `hot`, or a duration for a cold standby.
 fn parse_standby(text: &str) -> Result<Tick, String> {
     match text.trim() {
         HOT => Ok(Tick::ZERO),
@@ -238,7 +236,7 @@ fn parse_standby(text: &str) -> Result<Tick, String> {
     }
 }
 
-/// How long a standby takes to start, as it is typed.
+/// Formats a standby's start-up time.
 fn show_standby(startup: &Tick) -> String {
     if *startup == Tick::ZERO { HOT.to_owned() } else { startup.compact() }
 }

@@ -1,4 +1,4 @@
-//! The lab's labels and sentences.
+//! UI strings and text report of the single-leader lab.
 
 use faultline_model::ids::Endpoint;
 use faultline_model::protocols::single_leader::{Apply, Reads};
@@ -93,7 +93,7 @@ pub fn fencing(is_on: bool) -> &'static str {
     if is_on { "on: an old leader is refused and steps down" } else { "off: an old leader continues to lead" }
 }
 
-/// What an acknowledgement says.
+/// Describes what an acknowledgement guarantees under the current settings.
 pub fn acknowledged(config: &LeaderConfig) -> String {
     let (acks, n) = (config.acks, config.followers);
     let (name, promise) = match acks {
@@ -109,7 +109,7 @@ fn followers(n: u8) -> String {
     if n == 1 { "its follower".to_owned() } else { format!("all {n} followers") }
 }
 
-/// How an entry stands: `term 1, stored, ✓ confirmed`.
+/// Describes the status of a log entry: `term 1, stored, ✓ confirmed`.
 pub fn entry(cell: &Cell) -> String {
     let stage = match cell.stage {
         Stage::Applied => "applied",
@@ -131,12 +131,12 @@ pub fn variant(variant: Variant) -> &'static str {
     }
 }
 
-/// The median time to an answer.
+/// Formats the median latency.
 pub fn median(latencies: Option<Latencies>) -> String {
     latencies.map_or(NONE.to_owned(), |latencies| strings::span(latencies.median))
 }
 
-/// The outcome as lines of text; what evidence is held against.
+/// Formats the outcome as plain text. Evidence in the content files is checked against this report.
 pub fn report(config: &LeaderConfig, experiment: &Experiment) -> String {
     let own = Cost::of(config, experiment, experiment.recording.end());
     let mut lines =
@@ -163,9 +163,10 @@ fn cost_line(of: Variant, cost: &Cost) -> String {
     )
 }
 
-// What the conditions of challenges ask.
+// --- Challenge conditions
 
-/// Whether nothing is lost if one more replica crashes; `losing` names one that does lose something, and when.
+/// Describes the condition that one more crash loses no write. `losing` is a counterexample: a replica and a crash
+/// time.
 pub fn goal_any_crash(losing: Option<(u8, Tick)>) -> String {
     let goal = "No write is lost if one more server crashes for good, whichever it is and whenever";
     match losing {

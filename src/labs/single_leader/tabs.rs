@@ -1,4 +1,4 @@
-//! What is fetched once the picture stands: what can be done to a server, and all that the lab offers below.
+//! Lazy-loaded chunk of the single-leader lab: the verdicts, the action menu and the tabs below the visualisation.
 
 use faultline_model::history::Command;
 use faultline_model::tick::Tick;
@@ -24,13 +24,13 @@ type LeaderScene = Scene<LeaderConfig>;
 
 later! { static SEARCH: Quest<LeaderConfig> = single_leader_search::single_leader_search(look); }
 
-/// The promises in a line, each with a way to see it broken.
+/// Renders the verdict summary, with a counterexample search for each guarantee.
 pub fn promises(scene: &LeaderScene) -> Html {
     run::judge(&scene.systems[0].experiment);
     breakable_promises(scene, &SEARCH)
 }
 
-/// Looks for a run that breaks a promise.
+/// Searches for a counterexample to a guarantee.
 fn look(quest: &Quest<LeaderConfig>) -> Html {
     search(quest, run::question(quest.scene.config(), quest.property))
 }
@@ -47,13 +47,12 @@ static PANELS: Panels<LeaderScene> = Panels {
     report: |scene| strings::report(scene.config(), &scene.systems[0].experiment),
 };
 
-/// All that the lab offers.
 pub fn drawers(scene: &LeaderScene) -> Html {
     run::judge(&scene.systems[0].experiment);
     scene.drawers(scene.clone(), &PANELS)
 }
 
-/// What is chosen less often.
+/// Renders the less common settings.
 fn settings(scene: &LeaderScene) -> Html {
     html! {
         <div class="panels">
@@ -73,7 +72,7 @@ fn marked(scene: &LeaderScene) -> Html {
     })
 }
 
-/// What can be done to the cluster at the playhead.
+/// Renders the menu of actions on the cluster at the playhead.
 pub fn deeds(scene: &LeaderScene) -> Html {
     let key = ours("x");
     let asks = [

@@ -1,4 +1,4 @@
-//! The lab's page: the cluster first, the sliders beside it, everything else below.
+//! Page component of the single-leader lab: the cluster, with the main controls beside it and the tabs below.
 
 use yew::prelude::*;
 
@@ -28,7 +28,7 @@ later! { static DRAWERS: LeaderScene = single_leader_below::single_leader_drawer
 
 later! { static LIVING: Session<LeaderConfig> = single_leader_living::single_leader_living(live::page); }
 
-/// The lab: a run that ends, or one in which people go on and on.
+/// The lab's root component. Chooses between replay mode and live mode.
 #[component]
 pub fn SingleLeaderLab() -> Html {
     use_run(&LIVING, |session| html! { <Staged {session} /> })
@@ -44,7 +44,7 @@ fn Staged(Visit { session }: &Visit<LeaderConfig>) -> Html {
     let scene = use_scene(session, systems);
     let (deeds, promises, drawers) = (use_later(&DEEDS), use_later(&PROMISES), use_later(&DRAWERS));
     let held = held_lines(&(scene.systems[0].held_at)(scene.playhead.at));
-    // First: the picture marks what they find.
+    // Run the checks first, because the visualisation marks the violations they find.
     let promises = promises.of(&scene);
     let picture = scene.picture(&scene.systems[0], &held, scene.frame.room.picture(), deeds.of(&scene));
     let chosen = scene.still("beside", chosen);
@@ -58,7 +58,7 @@ fn Staged(Visit { session }: &Visit<LeaderConfig>) -> Html {
     })
 }
 
-/// The sizes and what follows from them.
+/// Renders the main controls and the guarantee that they imply.
 fn chosen(scene: &LeaderScene) -> Html {
     html! {
         <>
@@ -79,7 +79,7 @@ fn system(config: LeaderConfig) -> System {
     )
 }
 
-/// The picture of a scenario, to look at.
+/// Renders the static visualisation for a configuration.
 pub fn picture(config: &LeaderConfig, size: Size) -> Html {
     let experiment = run::experiment(config);
     experiment.verdicts();

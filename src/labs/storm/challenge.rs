@@ -1,4 +1,4 @@
-//! Goals that the page marks.
+//! Challenge conditions of the retry storm lab.
 
 use faultline_model::retry_storm::{Recovery, ServiceOutcome, Settings, Trouble};
 use faultline_model::tick::parse_duration;
@@ -6,7 +6,7 @@ use faultline_model::tick::parse_duration;
 use super::strings;
 use crate::lab_kit::challenges::Condition;
 
-/// Marks one condition; none that this lab does not know.
+/// Evaluates one challenge condition. Returns `None` if its name is unknown or its value is invalid.
 pub fn condition(name: &str, value: &str, settings: &Settings, outcome: &ServiceOutcome) -> Option<Condition> {
     let seconds = || parse_duration(&format!("{value}s")).ok();
     let (words, is_met) = match name {

@@ -1,5 +1,5 @@
-//! What else could bring the service back: the same trouble with one cure at a time, ten runs each. And where pauses do
-//! help: a crowd that does not grow.
+//! Compares mitigations of a retry storm by applying one at a time to the same incident, over ten seeds each. Also
+//! simulates the case in which backoff does help: a fixed set of clients contending for one row.
 
 use faultline_model::job::Job;
 use faultline_model::maths::confidence::Mean;
@@ -8,18 +8,18 @@ use faultline_model::retry_storm::contention::{Effort, Rest, update};
 use faultline_model::retry_storm::{Breaker, Order, Pause, Recovery, ServiceJob, Settings};
 use faultline_model::tick::Tick;
 
-/// How many runs of each there are.
+/// Number of runs per mitigation or backoff strategy.
 const N_RUNS: u32 = 10;
-/// The longest run of the lab.
+/// Maximum length of a run in this lab.
 const LONGEST: Tick = Tick(900 * Tick::SECOND.0);
 
-/// A change that may help.
+/// A change of settings that may end a retry storm.
 pub struct Cure {
     pub name: &'static str,
     change: fn(&mut Settings),
 }
 
-/// The changes, from what helps to what does not.
+/// The baseline, followed by the mitigations from most to least effective.
 pub const CURES: [Cure; 9] = [
     Cure { name: "No cure", change: |_| {} },
     Cure { name: "At most 100 requests wait", change: |of| of.queue_max = Some(100) },
@@ -33,7 +33,7 @@ pub const CURES: [Cure; 9] = [
 ];
 
 impl Cure {
-    /// These settings with this cure and no other, in a run that is long enough to tell its worth.
+    /// Returns the settings with only this mitigation enabled, and a run long enough to show its effect.
     pub fn alone(&self, of: &Settings) -> Settings {
         let mut settings = Settings {
             pause: Pause::None,
@@ -49,28 +49,30 @@ impl Cure {
     }
 }
 
-/// What the runs of a cure came to.
+/// Aggregated results of the runs with one mitigation.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Tally {
     pub settings: Settings,
     pub n_runs: u32,
-    /// How many came back within the run, and after how many seconds in the mean.
+    /// Number of runs in which the service recovered.
     pub n_back: u32,
+    /// Mean recovery time of those runs, in seconds.
     pub after: Option<Mean>,
 }
 
 impl Tally {
-    /// For the best one first: how many runs stayed down, and how long the others took, in milliseconds.
+    /// Returns a sort key that puts the best result first: the number of runs that did not recover, then the mean
+    /// recovery time in milliseconds.
     pub fn rank(&self) -> (u32, u64) {
         (self.n_runs - self.n_back, self.after.map_or(0, |mean| (mean.value * 1_000.0) as u64))
     }
 }
 
-/// All cures being tried.
+/// Resumable job that tries all [`MITIGATIONS`].
 pub struct Trials {
     base: Settings,
     tallies: Vec<Tally>,
-    /// Of the present cure: what each run came to, in seconds.
+    /// Number of finished runs with the current mitigation. `after_s` has their recovery times in seconds.
     n_done: u32,
     after_s: Vec<f64>,
     run: Option<ServiceJob>,
@@ -120,10 +122,11 @@ impl Job for Trials {
     }
 }
 
-/// How many clients update a row at once.
+/// Number of clients that update the same row at once.
 const N_CLIENTS: u16 = 100;
 
-/// For each kind of pause, how many writes a crowd sent and how many seconds it took, over [`N_RUNS`] runs.
+/// Returns, for each backoff strategy, the mean number of writes sent and the mean seconds until all clients succeed,
+/// over [`N_RUNS`] runs.
 pub fn crowds() -> [(Rest, [Option<Mean>; 2]); 4] {
     Rest::ALL.map(|rest| {
         let efforts: Vec<Effort> = (0..N_RUNS).map(|seed| update(N_CLIENTS, rest, seed.into())).collect();
@@ -139,7 +142,7 @@ mod tests {
 
     #[test]
     fn a_short_queue_helps_every_time_and_pauses_never_do() {
-        // Whatever cure is chosen already is taken away first.
+        // Any mitigation in the base settings is removed first.
         let tallies = job::run(Trials::new(&Settings { queue_max: Some(30), ..Settings::DEFAULT }));
         let back = |name: &str| {
             let at = CURES.iter().position(|cure| cure.name == name).expect("a cure");
@@ -147,7 +150,7 @@ mod tests {
         };
         let named = ["No cure", "At most 100 requests wait", "No retries", "Random pauses (jitter)"];
         assert_eq!(named.map(back), [0, N_RUNS, N_RUNS, 0]);
-        // A budget brings the service back, if one waits for it.
+        // A retry budget recovers the service, given enough time.
         let budget = CURES.iter().position(|cure| cure.name.starts_with("5 retries")).expect("a cure");
         let [headline, more] = crate::labs::storm::strings::tally(&tallies[budget]);
         assert!(tallies[budget].n_back == N_RUNS && more.contains("formula: 448"), "{headline}, {more}");

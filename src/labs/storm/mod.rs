@@ -1,8 +1,10 @@
-//! The lab on retry storms: an outage that outlives its cause, and what ends it.
+//! Retry storm lab: a metastable failure, in which client retries keep a service overloaded after the outage that
+//! triggered them has ended. It compares mitigations: load shedding, LIFO queues, dropping expired requests, circuit
+//! breakers, retry budgets and exponential backoff with jitter.
 //!
-//! `settings` are what a link carries. `run` puts it to the model and makes it ready for the timeline. `picture` says
-//! what is drawn at a moment, `words` what it comes to. `challenge` marks goals, and `cures` tries what else helps.
-//! The rest is Yew: the `drawing`, the `view` of the page, and what is fetched later, `below`.
+//! `settings` maps the configuration to the query string, and `run` runs the model and builds the playback index.
+//! `view_model` computes what is drawn, `strings` holds the UI strings, `challenge` checks goals and `mitigations`
+//! tries each mitigation in turn. The rest is Yew: `view` (the page), `svg` and the lazy-loaded `tabs`.
 
 mod challenge;
 mod mitigations;
@@ -25,7 +27,7 @@ use yew::{Html, html};
 
 const LAB: Lab = content::rows::STORM;
 
-/// The lab's code.
+/// The lab's descriptor.
 pub const EXHIBIT: Exhibit = Exhibit {
     lab: LAB,
     keys: &lockable::<_, { n_lockable(StormConfig::SETTINGS) }>(StormConfig::SETTINGS),
@@ -43,12 +45,12 @@ pub const EXHIBIT: Exhibit = Exhibit {
 
 later! { pub static PICTURE: PictureQuery = storm_picture::storm_still(still); }
 
-/// The picture of a scenario, to look at.
+/// Renders the static visualisation for a query.
 fn still(shown: &PictureQuery) -> Html {
     view::still_picture(&StormConfig::from_query(&shown.query).0, shown.room)
 }
 
-/// What can be hidden: the parts of the page by their class, each with its heading.
+/// Sections that an embed can hide, as (CSS class, heading).
 const PARTS: &[Knob] = &[
     labs::TIMELINE,
     ("beside", timeline_page::SETTINGS),

@@ -1,5 +1,5 @@
-//! The run of a configuration: worked out once for a picture that is drawn at many moments, and made ready for the
-//! playhead.
+//! Runs the retry storm model and builds the playback index. The last run is cached, because it is rendered at many
+//! playhead positions.
 
 use std::rc::Rc;
 
@@ -15,12 +15,13 @@ thread_local! {
     static NEWEST: Newest<Settings, ServiceOutcome> = const { Newest::none() };
 }
 
-/// What a run comes to.
+/// Runs the model, or returns the cached result if the settings are unchanged.
 pub fn outcome(settings: &Settings) -> Rc<ServiceOutcome> {
     NEWEST.with(|newest| newest.of(settings, |settings| job::run(ServiceJob::new(settings))))
 }
 
-/// The run for the timeline: what happened, and a stop every half second, since something always goes on.
+/// Builds the playback index. It has a stop for each event, and one every half second because the state changes
+/// continuously.
 pub fn film(outcome: &ServiceOutcome, end: Tick) -> Rc<Film> {
     const STOP: u64 = Tick::SECOND.0 / 2;
     let mut stops: Vec<(Tick, String)> = (1..=end.0 / STOP).map(|nth| (Tick(nth * STOP), String::new())).collect();

@@ -1,4 +1,4 @@
-//! What a run of the lab depends on, a row a setting.
+//! Settings of the retry storm lab and their query-string encoding.
 
 use faultline_model::retry_storm::{Breaker, Order, Pause, Settings, Trouble};
 use faultline_model::tick::Tick;
@@ -10,17 +10,18 @@ use crate::lab_kit::setting::{
 };
 use crate::platform::query_values::{Choices, parse_span};
 
-/// The most callers a second, and the most that the servers can answer unless the work of a request says it.
+/// Maximum arrival rate in requests per second. It also limits the capacity, unless that is derived from the service
+/// time.
 const PER_S_MAX: u32 = 2_000;
 const SERVERS_MAX: u8 = 100;
-/// Work that somebody's own numbers begin with.
+/// Initial service time when the user starts entering their own figures.
 const WORK_FIRST: Tick = of_ms(40);
 
 const TRIES_MAX: u8 = 4;
 
-/// When a caller tries again, as links say it.
+/// Backoff strategies with their names in the query string.
 const PAUSES: Choices<Pause> = &[("none", Pause::None), ("doubling", Pause::Doubling), ("jitter", Pause::Jitter)];
-/// How many retries a hundred first tries earn.
+/// Retry budgets, in retries per 100 first attempts.
 const BUDGETS: Choices<Option<u8>> = &[
     ("off", None),
     ("100", Some(100)),
@@ -30,7 +31,7 @@ const BUDGETS: Choices<Option<u8>> = &[
     ("5", Some(5)),
     ("0", Some(0)),
 ];
-/// How many requests may wait.
+/// Queue length limits.
 pub const QUEUES: Choices<Option<u32>> = &[
     ("endless", None),
     ("10000", Some(10_000)),
@@ -52,22 +53,20 @@ pub const BREAKERS: Choices<Option<Breaker>> = &[
 const TROUBLES: Choices<Trouble> =
     &[("stop", Trouble::Stopped), ("slow", Trouble::Slow), ("shard", Trouble::Shard), ("down", Trouble::Down)];
 
-// The numbers at which the sliders stop.
+// Slider stops.
 const LOADS: &[u32] = &[
     1, 2, 5, 10, 20, 50, 100, 120, 140, 145, 155, 170, 200, 220, 240, 260, 280, 290, 300, 350, 400, 600, 1_000, 2_000,
 ];
 const CAPACITIES: &[u32] = &[10, 50, 100, 200, 300, 400, 500, 600, 800, 1_000, 2_000];
 
-/// The lab's configuration.
 #[derive(Debug, Clone, PartialEq)]
 pub struct StormConfig {
     pub run: Settings,
-    /// What a request needs on average, if somebody has brought her own numbers. What the servers can answer in a
-    /// second follows from it.
+    /// Mean service time, if the user entered their own figures. The capacity is then derived from it.
     pub work: Option<Tick>,
-    /// Where the playhead stands at first; none for the end.
+    /// Initial playhead position. `None` means the end of the run.
     pub at: Option<Tick>,
-    /// The fingerprint of the run that whoever shared the link saw.
+    /// Fingerprint of the run at the time its URL was shared.
     pub trace: Option<String>,
 }
 
@@ -78,12 +77,12 @@ impl Default for StormConfig {
 }
 
 impl StormConfig {
-    /// Where the playhead stands at first.
+    /// Returns the initial playhead position.
     pub fn shown_at(&self) -> Tick {
         self.at.unwrap_or(self.run.end).min(self.run.end)
     }
 
-    /// Has each request need so much work, or none in particular.
+    /// Sets the service time and derives the capacity from it. `None` restores the default capacity.
     fn set_work(&mut self, work: Option<Tick>) {
         self.work = work;
         self.run.capacity_per_s = match work {
@@ -148,7 +147,7 @@ const NUMBERS: Numbers<StormConfig> = Numbers {
     ],
     is_on: |of| of.work.is_some(),
     begin: |of| {
-        // As many servers as can answer what one could.
+        // Choose enough servers to preserve the current capacity.
         let servers = u64::from(of.run.capacity_per_s) * WORK_FIRST.0 / Tick::SECOND.0;
         of.run.n_servers = servers.clamp(1, SERVERS_MAX.into()) as u8;
         of.set_work(Some(WORK_FIRST));
@@ -225,16 +224,16 @@ fn show_work(work: &Option<Tick>) -> String {
     work.map(Tick::compact).unwrap_or_default()
 }
 
-/// The time of the playhead.
+/// Lens for the playhead position.
 pub const AT: Place<StormConfig, Tick> =
     Place { get: StormConfig::shown_at, set: |of, at| of.at = Some(at).filter(|at| *at < of.run.end) };
 
-/// A time with a slider over whole seconds. Links and fields may hold parts of a second.
+/// Codec for a duration whose slider moves in whole seconds. URLs and text fields may contain fractions.
 struct Seconds {
     place: Place<StormConfig, Tick>,
     min: Tick,
     max_s: u16,
-    /// Whether parts of a second matter, so that it is a field for a text.
+    /// Whether fractions of a second matter, in which case the control is a text field.
     is_typed: bool,
 }
 

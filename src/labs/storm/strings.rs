@@ -1,4 +1,4 @@
-//! The lab's labels and sentences.
+//! UI strings and text report of the retry storm lab.
 
 use faultline_model::maths::capacity::Service;
 use faultline_model::maths::confidence::Mean;
@@ -44,7 +44,7 @@ pub const STOPPED: &str = "Stopped. You see the run before.";
 pub const STOP: &str = "Stop";
 pub const GO_ON: &str = "Go on";
 
-// In the picture.
+// Labels in the visualisation.
 pub const PER_SECOND: &str = "Requests a second";
 pub const IN_TIME: &str = "answered in time";
 pub const OUTAGE: &str = "outage";
@@ -134,7 +134,7 @@ pub fn trouble(trouble: Trouble) -> &'static str {
     }
 }
 
-/// A time as links and sliders have it: `10s`, `1.1s`.
+/// Formats a duration for URLs and sliders: `10s`, `1.1s`.
 pub fn seconds(at: Tick) -> String {
     let (whole, rest) = (at.0 / Tick::SECOND.0, at.0 % Tick::SECOND.0);
     match rest {
@@ -143,7 +143,7 @@ pub fn seconds(at: Tick) -> String {
     }
 }
 
-/// The same as people write it, to a tenth of a second: `10 s`.
+/// Formats a duration for display, rounded down to 0.1 s: `10 s`.
 pub fn time(at: Tick) -> String {
     seconds(Tick(at.0 / 100_000 * 100_000)).replace('s', "\u{a0}s")
 }
@@ -156,7 +156,7 @@ fn times(permille: u32) -> String {
     fixed(f64::from(permille) / 1_000.0, 2)
 }
 
-/// What stands below the server.
+/// Returns the caption below the server.
 pub fn server(server: Server, capacity_per_s: u32) -> String {
     let caption = match server {
         Server::Well => return format!("up to {} a second", grouped(capacity_per_s.into())),
@@ -169,17 +169,17 @@ pub fn server(server: Server, capacity_per_s: u32) -> String {
     caption.to_owned()
 }
 
-/// What a card stands for.
+/// Returns the legend that says how many requests a card represents.
 pub fn unit(unit: u32) -> String {
     if unit == 1 { "is 1 request".to_owned() } else { format!("is {} requests", grouped(unit.into())) }
 }
 
-/// How many more requests wait than are drawn.
+/// Says how many queued requests are not drawn.
 pub fn more(n: u32) -> String {
     format!("and {} more", grouped(n.into()))
 }
 
-/// The picture at a moment, in sentences.
+/// Describes the visualisation at one instant for screen readers.
 pub fn moment(settings: &Settings, server: Server, slot: &Slot, [sent, answered]: [u32; 2]) -> String {
     let stale = slot.n_waiting - slot.n_alive;
     format!(
@@ -201,9 +201,9 @@ pub fn moment(settings: &Settings, server: Server, slot: &Slot, [sent, answered]
     )
 }
 
-// --- Somebody's own numbers
+// --- The user's own figures
 
-/// A service with the servers and the callers of a run, and so much work for each request.
+/// Builds the capacity model from a run's servers and clients and the given service time.
 pub fn service(settings: &Settings, work: Tick) -> Service {
     Service {
         load: settings.asked_per_s,
@@ -216,7 +216,7 @@ pub fn service(settings: &Settings, work: Tick) -> Service {
     }
 }
 
-/// What the servers can do, and what they get while everybody tries again.
+/// Describes the servers' capacity, and their load when every request is retried.
 pub fn follows(settings: &Settings, work: Tick) -> Follows {
     let service = service(settings, work);
     let figure = format!("The servers can answer {} a second.", grouped(service.capacity()));
@@ -229,14 +229,14 @@ pub fn follows(settings: &Settings, work: Tick) -> Follows {
 
 // --- Verdicts and the report
 
-/// The most work for nobody or needlessly stopped calls, and the most tries for a caller, that count as little. In
-/// thousandths.
+/// Highest acceptable share of wasted work or of needlessly blocked calls, in thousandths.
 const WASTE_MAX: u32 = 100;
+/// Highest acceptable load amplification, in attempts per 1,000 requests.
 const LOAD_MAX: u32 = 1_200;
-/// A service that is back so soon has come back with the end of the trouble.
+/// A recovery within this time after the incident counts as immediate.
 pub const SOON: Tick = Tick(5_000_000);
 
-/// When the service was back.
+/// Describes when the service recovered.
 fn recovered(recovery: Recovery) -> String {
     match recovery {
         Recovery::NeverDown => "it was never down for long".to_owned(),
@@ -246,7 +246,7 @@ fn recovered(recovery: Recovery) -> String {
     }
 }
 
-/// What the run promised, broken promises first.
+/// Returns a verdict for each guarantee, violations first.
 pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLine> {
     let (wasted, load) = (outcome.wasted_permille(), outcome.load_permille());
     let is_back = match outcome.recovery {
@@ -293,7 +293,8 @@ pub fn verdicts(settings: &Settings, outcome: &ServiceOutcome) -> Vec<VerdictLin
     lines
 }
 
-/// Of a thousand calls, how many the breaker stopped while the service worked, at least in part.
+/// Returns the share of calls, in thousandths, that the circuit breaker blocked while the service was at least partly
+/// available.
 fn stopped_permille(settings: &Settings, outcome: &ServiceOutcome) -> u32 {
     let is_down = |at: usize| {
         let at = Tick(at as u64 * SLOT.0);
@@ -305,7 +306,7 @@ fn stopped_permille(settings: &Settings, outcome: &ServiceOutcome) -> u32 {
     (stopped * 1_000 / outcome.sum(|slot| slot.n_asked).max(1)) as u32
 }
 
-/// The results of a run: a name, and what it came to.
+/// Returns the rows of the results table as (name, value).
 pub fn results(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[String; 2]> {
     let sum = |count| grouped(outcome.sum(count));
     let mut opened = outcome.events.iter().filter(|event| event.what == EventKind::Opened);
@@ -336,7 +337,7 @@ pub fn results(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[String; 2]
     all.map(|(name, result)| [name.to_owned(), result]).into()
 }
 
-/// What the formula says of the recovery.
+/// Formats the closed-form recovery time.
 pub fn closed(settings: &Settings) -> String {
     match storm::closed(settings) {
         None => NO_FORMULA.to_owned(),
@@ -346,15 +347,16 @@ pub fn closed(settings: &Settings) -> String {
     }
 }
 
-/// The outcome as lines of text; what evidence is held against.
+/// Formats the outcome as plain text. Evidence in the content files is checked against this report.
 pub fn report(settings: &Settings, outcome: &ServiceOutcome) -> String {
     let results = results(settings, outcome).into_iter().map(|[name, result]| format!("{name}: {result}"));
     let events = outcome.events.iter().map(|event| format!("{}: {}", time(event.at), event.what));
-    // Authors write plain spaces.
+    // Content files use ordinary spaces.
     results.chain(events).collect::<Vec<_>>().join("\n").replace('\u{a0}', " ")
 }
 
-/// How soon the service is back with a cure, and how sure that is.
+/// Formats the recovery time under a mitigation, and its details: confidence interval, number of recovered runs and
+/// closed form.
 pub fn tally(tally: &Tally) -> [String; 2] {
     let watched = Tick(tally.settings.end.0.saturating_sub(tally.settings.trouble_end().0));
     let (formula, n_back) = (storm::closed(&tally.settings), tally.n_back);
@@ -374,7 +376,7 @@ pub fn tally(tally: &Tally) -> [String; 2] {
     [back, rest.join(", ")].map(|text| text.replace(" s", "\u{a0}s"))
 }
 
-/// The cells of a row that says what a crowd needed.
+/// Formats a row of the contention table: writes sent and seconds taken.
 pub fn efforts([writes, seconds]: [Option<Mean>; 2]) -> Vec<String> {
     vec![mean(writes, 0), mean(seconds, 1)]
 }
@@ -386,7 +388,7 @@ fn mean(mean: Option<Mean>, decimals: u32) -> String {
     }
 }
 
-// --- What the conditions of challenges ask
+// --- Challenge conditions
 
 pub fn goal_back(max: &str, now: Recovery) -> String {
     format!("People get answers again at most {max} s after the trouble (now {})", recovered(now))

@@ -1,5 +1,5 @@
-//! The picture of a run as SVG. Between two renderings only the playhead, the part of the chart that it has reached and
-//! the requests on their way are moved.
+//! SVG rendering of a retry storm. Between renders, only the playhead, the revealed part of the chart and the in-flight
+//! requests are animated.
 
 use std::rc::Rc;
 
@@ -14,7 +14,7 @@ use crate::viz::playback::Playhead;
 use crate::viz::playback::reveal::{moved, reached, set};
 use crate::viz::primitives::{machine_of_lines, squares, text};
 
-/// What is drawn of a run, wherever its playhead is.
+/// Renderer for one run. Holds everything that does not depend on the playhead.
 pub struct Drawing {
     settings: Settings,
     outcome: Rc<ServiceOutcome>,
@@ -29,7 +29,7 @@ impl Drawing {
         Drawing { settings: *settings, outcome: outcome.clone(), layout, curves }
     }
 
-    /// The picture at a moment. A playhead moves it on.
+    /// Renders the run at time `at`. `playhead` animates it from there.
     pub fn at(&self, at: Tick, playhead: Option<&Playhead>) -> Html {
         let Drawing { settings, outcome, layout, .. } = self;
         let moment = moment(settings, outcome, at, layout);
@@ -49,7 +49,7 @@ impl Drawing {
         }
     }
 
-    /// The cable with the requests on their way.
+    /// Renders the network link and the requests in flight.
     fn way(&self, moment: &Moment, come: i32, flow: NodeRef) -> Html {
         let Layout { port, top, rows, pitch, card, is_tall, server, .. } = *self.layout;
         let [end, gap] = moment.road;
@@ -74,7 +74,7 @@ impl Drawing {
         }
     }
 
-    /// Who waits: solid while somebody waits for the answer, hatched afterwards.
+    /// Renders the queue. A card is solid while its clients are waiting, and hatched once they have timed out.
     fn queue(&self, moment: &Moment) -> Html {
         let Layout { card, is_tall, .. } = *self.layout;
         let of = |is_stale: bool| {
@@ -181,7 +181,7 @@ impl Drawing {
     }
 }
 
-/// Moves the requests on their way with every frame.
+/// Moves the in-flight requests on every animation frame.
 fn follow(playhead: &Playhead, flow: &NodeRef, gap: i32) {
     let flow = flow.clone();
     playhead.watch(move |at, is_still| {
@@ -191,17 +191,17 @@ fn follow(playhead: &Playhead, flow: &NodeRef, gap: i32) {
     });
 }
 
-/// How far the requests on their way have come at a moment, which repeats after the gap between two of them.
+/// Returns the offset of the in-flight requests at time `at`, modulo the gap between them.
 fn come(at: Tick, gap: i32) -> i32 {
     (at.0 / 1_000 * 40 / 1_000 % gap.max(1) as u64) as i32
 }
 
-/// The upper left corner of a square around a place.
+/// Returns the top left corner of a square with the given centre.
 fn corner(middle: [i32; 2], size: i32) -> [i32; 2] {
     middle.map(|place| place - size / 2)
 }
 
-/// Strokes across squares.
+/// Returns a path that hatches the squares at `corners`.
 fn hatches(corners: &[[i32; 2]], size: i32) -> String {
     let part = size / 3;
     let strokes = corners.iter().map(|[left, top]| {

@@ -1,4 +1,4 @@
-//! What is fetched once the picture stands: the verdicts, and all that the lab offers below.
+//! Lazy-loaded chunk of the retry storm lab: the verdicts and the tabs below the visualisation.
 
 use std::rc::Rc;
 
@@ -19,25 +19,25 @@ use crate::ui::table::{Row, head, row, table};
 use crate::ui::widgets::{button, hint, once_running, panel};
 use crate::viz::verdicts::folded_verdicts;
 
-/// The drawer that the story leads to.
+/// Id of the mitigations tab, which opens at the end of the story.
 pub const CURES_DRAWER: &str = "drawer-cures";
 
 const WORK: jobs::Words =
     jobs::Words { doing: strings::CURES_DOING, stopped: strings::STOPPED, stop: strings::STOP, go_on: strings::GO_ON };
 
-/// A run.
+/// A run together with its session.
 #[derive(Clone)]
 pub struct StormRun {
     pub session: Session<StormConfig>,
-    /// What it is the run of. The session may have gone on since.
+    /// The settings that produced this run, which may lag behind the session's.
     pub settings: Settings,
     pub outcome: Rc<ServiceOutcome>,
 }
 
-/// What the parts below and beside the picture are made from.
+/// Props of the lazy-loaded views.
 pub type StormVisit = FilmVisit<StormRun>;
 
-/// What the run promised, in a line that unfolds.
+/// Renders the collapsible verdict summary.
 pub fn promises(of: &StormVisit) -> Html {
     of.still(|StormVisit { run, stage }| {
         folded_verdicts(&strings::verdicts(&run.settings, &run.outcome), &stage.playhead)
@@ -55,7 +55,6 @@ static PANELS: Panels<StormVisit> = Panels {
     report: |of| strings::report(&of.run.settings, &of.run.outcome),
 };
 
-/// All that the lab offers.
 pub fn drawers(of: &StormVisit) -> Html {
     of.drawers(&PANELS)
 }
@@ -76,7 +75,7 @@ fn results(StormVisit { run, .. }: &StormVisit) -> Html {
 
 fn settings(session: &Session<StormConfig>) -> Html {
     let all = |keys: &[&str]| vec![fields(session, "", keys)];
-    // What the servers can do follows from the work of a request, if that was said.
+    // If the user entered a service time, the capacity is derived from it.
     let capacity = if session.config.work.is_some() { "work" } else { "capacity" };
     let callers = all(&["timeout", "tries", "pause", "budget", "breaker", "random"]);
     html! {
@@ -94,11 +93,11 @@ fn settings(session: &Session<StormConfig>) -> Html {
 struct CuresProps {
     session: Session<StormConfig>,
     base: Settings,
-    /// The runs are made once somebody looks.
+    /// Whether the tab is open. The trials only run if it is.
     is_open: bool,
 }
 
-/// What else could bring the service back.
+/// Table of mitigations, best first, each with a button that applies it.
 #[component]
 fn Cures(CuresProps { session, base, is_open }: &CuresProps) -> Html {
     let work = use_work((*base, *is_open), || is_open.then(|| Trials::new(base)));
@@ -124,7 +123,7 @@ fn Cures(CuresProps { session, base, is_open }: &CuresProps) -> Html {
     html! { <>{ panel("cures", strings::CURES, parts) }{ (*crowd).clone() }</> }
 }
 
-/// What pauses do for clients who all come at once, and are not followed by others; without its runs at first.
+/// Renders the effect of backoff on a fixed set of contending clients. The table is empty unless `should_run`.
 fn crowd(is_run: bool) -> Html {
     let found = is_run.then(crowds).into_iter().flatten();
     let rows = found.map(|(rest, means)| row(strings::rest(rest), strings::efforts(means)));

@@ -1,4 +1,4 @@
-//! The lab's page: the run over time, the story and what is chosen most beside it, everything else below.
+//! Page component of the retry storm lab: the timeline, with the story and main controls beside it and the tabs below.
 
 use std::rc::Rc;
 
@@ -26,14 +26,14 @@ const WORK: jobs::Words =
 later! { static PROMISES: StormVisit = storm_below::storm_promises(tabs::promises); }
 later! { static DRAWERS: StormVisit = storm_below::storm_drawers(tabs::drawers); }
 
-/// The lab: its settings, and the run that is worked out for them.
+/// The lab's root component. Owns the settings and the job that computes their run.
 #[component]
 pub fn StormLab() -> Html {
     let session = use_session::<StormConfig>();
     let run = session.config.run;
     let work = use_work(run, || Some(WithSettings(run, ServiceJob::new(&run))));
     let room = use_room();
-    // What is shown keeps the outcome, so no other one is at its place.
+    // The memoised value keeps the outcome alive, so no other outcome can reuse its address.
     let made = work.output.as_ref().map(|made| Rc::as_ptr(&made.1) as usize);
     let shown =
         use_memo((made, room.is_narrow), |_| work.output.as_deref().map(|made| Rc::new(DrawnStorm::of(made, room))));
@@ -49,17 +49,17 @@ struct PageProps {
     session: Session<StormConfig>,
     shown: Rc<DrawnStorm>,
     progress: Html,
-    /// Whether what is shown is the run of the present settings.
+    /// Whether `prepared` is the run of the current settings.
     is_settled: bool,
 }
 
-/// The page of a run. It begins once there is a run, because its story plays it at once.
+/// The page for a finished run. It mounts only once there is a run, because the story starts playback immediately.
 #[component]
 fn Page(PageProps { session, shown, progress, is_settled }: &PageProps) -> Html {
     let (promises, drawers) = (use_later(&PROMISES), use_later(&DRAWERS));
     let stage = use_stage(session, &shown.film, &PLAN);
     let playhead = &stage.playhead;
-    // Before that, nobody can know whether the service comes back.
+    // Show the verdicts only once it is clear whether the service has recovered.
     let judged_at = (shown.settings.trouble_end() + strings::SOON).min(shown.settings.end);
     let run = tabs::StormRun { session: session.clone(), settings: shown.settings, outcome: shown.outcome.clone() };
     let visit = StormVisit { run, stage: stage.clone() };
@@ -74,7 +74,7 @@ fn Page(PageProps { session, shown, progress, is_settled }: &PageProps) -> Html 
     stage.view(&visit.run.session, &PLAN, parts)
 }
 
-/// A run that remembers what it is the run of.
+/// Job that returns its settings together with its outcome.
 struct WithSettings(Settings, ServiceJob);
 
 impl faultline_model::job::Job for WithSettings {
@@ -89,7 +89,7 @@ impl faultline_model::job::Job for WithSettings {
     }
 }
 
-/// A run, ready to be shown.
+/// A run with everything derived from it for rendering.
 pub struct DrawnStorm {
     settings: Settings,
     outcome: Rc<ServiceOutcome>,
@@ -97,7 +97,7 @@ pub struct DrawnStorm {
     drawing: Drawing,
 }
 
-/// The same run, not an equal one.
+/// Compares by identity, not by value.
 impl PartialEq for DrawnStorm {
     fn eq(&self, other: &DrawnStorm) -> bool {
         std::ptr::eq(self, other)
@@ -115,7 +115,7 @@ impl DrawnStorm {
     }
 }
 
-/// The picture of a scenario, to look at.
+/// Renders the static visualisation for a configuration.
 pub fn still_picture(config: &StormConfig, room: Room) -> Html {
     Drawing::new(&config.run, &outcome(&config.run), room.is_narrow).at(config.shown_at(), None)
 }

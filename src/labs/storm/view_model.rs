@@ -1,7 +1,7 @@
-//! What is drawn of a run: who asks, the queue and the server at a moment, and the requests over time. Pure.
+//! Pure view model of a retry storm: the client, queue and server at an instant, and the chart of request rates.
 //!
-//! A card stands for a round number of requests. It is hatched once nobody waits for them any more. The chart holds the
-//! whole run; the page shows as much of it as the playhead has reached.
+//! A card represents a round number of requests and is hatched once their clients have timed out. The chart covers the
+//! whole run, and the page reveals it up to the playhead.
 
 use faultline_model::retry_storm::{
     EventKind, Recovery, SLOT, SLOTS_IN_SECOND, ServiceOutcome, Settings, Slot, Trouble,
@@ -12,22 +12,22 @@ use super::strings;
 use crate::viz::avatar::Mood;
 use crate::viz::playback::reveal::x_of;
 
-/// Where things stand, for a wide page and for a phone. Lengths are units of the drawing.
+/// Positions of the visualisation's elements, in SVG units. There is one layout for wide viewports and one for phones.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Layout {
     pub width: i32,
     pub height: i32,
-    /// How far apart cards are, how large they are, and how many fit beside and below each other.
+    /// Distance between cards. `card` is their size, and `columns` and `rows` are the size of the queue's grid.
     pub pitch: i32,
     pub card: i32,
     pub columns: i32,
     pub rows: i32,
-    /// The middle of the card that is next, and the height of the queue's top.
+    /// X coordinate of the centre of the card at the head of the queue. `top` is the queue's top edge.
     pub head: i32,
     pub top: i32,
-    /// Where the cable leaves Ana.
+    /// X coordinate at which the network link leaves Ana.
     pub port: i32,
-    /// The server: its middle and its size.
+    /// The server: centre x, centre y, width and height.
     pub server: [i32; 4],
     /// The chart: left, right, top, bottom.
     pub chart: [i32; 4],
@@ -64,52 +64,53 @@ pub const TALL: Layout = Layout {
     is_tall: true,
 };
 
-/// What the servers do.
+/// State of the service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Server {
     Well,
-    /// Something is wrong with them.
+    /// Affected by the incident.
     Troubled(Trouble),
-    /// They work for people who have given up.
+    /// Mostly working on requests whose clients have timed out.
     Wasting,
 }
 
-/// A moment of a run.
+/// State of a run at one instant.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Moment {
-    /// The middle of each card of the queue, and whether nobody waits for its requests.
+    /// Centre of each card in the queue, and whether its requests have expired.
     pub cards: Vec<(i32, i32, bool)>,
-    /// How many requests a card stands for, and how many more wait than there is room for.
+    /// Number of requests per card.
     pub unit: u32,
+    /// Number of queued requests that do not fit.
     pub n_more: u32,
-    /// Requests on their way: where their cable ends, and how far apart they are.
+    /// In-flight requests: the x coordinate at which their link ends, and the gap between them.
     pub road: [i32; 2],
     pub server: Server,
     pub mood: Mood,
-    /// What Ana says, and what she does then.
+    /// The two lines of Ana's speech bubble: the result of her request and her reaction.
     pub says: [&'static str; 2],
-    /// All of it in a sentence.
+    /// Text alternative for screen readers.
     pub description: String,
 }
 
-/// The sum of a count over the second around a moment.
+/// Sums a counter over the second before `at`.
 fn around(outcome: &ServiceOutcome, at: Tick, count: fn(&Slot) -> u32) -> u32 {
     let slot = (at.0 / SLOT.0) as usize;
     let from = slot.saturating_sub(SLOTS_IN_SECOND);
     outcome.slots.iter().take(slot.max(1)).skip(from).map(count).sum()
 }
 
-/// What is wrong with the servers at a moment.
+/// Returns the incident in progress at time `at`, if any.
 fn trouble(settings: &Settings, at: Tick) -> Option<Trouble> {
     (at >= settings.trouble_at && at < settings.trouble_end()).then_some(settings.trouble)
 }
 
-/// The greatest power of ten that is at most so many.
+/// Returns the largest power of ten that is at most `n`, and at least 1.
 fn round_part(n: u32) -> u32 {
     10_u32.pow(n.max(1).ilog10())
 }
 
-/// The run at a moment.
+/// Computes the state of the run at time `at`.
 pub fn moment(settings: &Settings, outcome: &ServiceOutcome, at: Tick, layout: &Layout) -> Moment {
     let slot = outcome.slots.get((at.0 / SLOT.0) as usize).or(outcome.slots.last()).copied().unwrap_or_default();
     let sum = |count: fn(&Slot) -> u32| around(outcome, at, count);
@@ -146,7 +147,8 @@ pub fn moment(settings: &Settings, outcome: &ServiceOutcome, at: Tick, layout: &
     }
 }
 
-/// The place of a card: the next one stands beside the server. The newest come last, and are not hatched.
+/// Returns a card's position and whether it has expired. The head of the queue is next to the server, and the newest,
+/// unexpired cards come last.
 fn card(nth: i32, n: i32, n_fresh: i32, layout: &Layout) -> (i32, i32, bool) {
     let Layout { pitch, rows, head, top, .. } = *layout;
     let y = match n {
@@ -156,7 +158,7 @@ fn card(nth: i32, n: i32, n_fresh: i32, layout: &Layout) -> (i32, i32, bool) {
     (head - nth / rows * pitch, y, nth < n - n_fresh)
 }
 
-/// The requests on their way stand closer together when more are sent than people ask.
+/// Returns the end of the link and the gap between in-flight requests. The gap shrinks as retries amplify the load.
 fn road(settings: &Settings, n_cards: i32, sent: u32, layout: &Layout) -> [i32; 2] {
     let Layout { pitch, rows, head, port, server, is_tall, .. } = *layout;
     let end = match (n_cards, is_tall) {
@@ -168,37 +170,38 @@ fn road(settings: &Settings, n_cards: i32, sent: u32, layout: &Layout) -> [i32; 
     [end.max(port), (apart as i32).clamp(pitch, 152)]
 }
 
-/// The run over time.
+/// Precomputed paths and labels of the chart.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Curves {
-    /// Paths: the area of those who were answered, strokes for those who were not, the lines of what was sent and
-    /// answered.
+    /// SVG path of the area of answered requests. `missing` hatches the unanswered ones, and `sent` and `answered` are
+    /// the two lines.
     pub answered_area: String,
     pub missing: String,
     pub sent: String,
     pub answered: String,
-    /// Values with their heights, and times with their places.
+    /// Y-axis ticks as (label, y). `times` has the x-axis ticks as (label, x).
     pub levels: Vec<(String, i32)>,
     pub times: Vec<(String, i32)>,
-    /// Where the trouble is, and where the breaker is open.
+    /// X range of the incident.
     pub trouble: Option<[i32; 2]>,
+    /// X ranges during which the circuit breaker is open.
     pub open: Vec<[i32; 2]>,
-    /// Words within the chart: text, place, and whether it is bad news.
+    /// Labels inside the chart: text, x, y and whether it marks a failure.
     pub notes: Vec<(&'static str, i32, i32, bool)>,
-    /// The height of what people ask.
+    /// Y coordinate of the request rate without retries.
     pub asked_y: i32,
 }
 
-/// How far apart the points of the lines are.
+/// Horizontal distance between the points of a line.
 const STEP: i32 = 3;
 
-/// The chart of a run.
+/// Computes the chart of a run.
 pub fn curves(settings: &Settings, outcome: &ServiceOutcome, layout: &Layout) -> Curves {
     let [left, right, top, bottom] = layout.chart;
     let x = |at| x_of(at, settings.end, [left, right]);
     let n_points = (right - left) / STEP;
     let n_slots = outcome.slots.len();
-    // Each point is a mean over two seconds at least, so that the lines are calm.
+    // Average each point over at least two seconds to smooth the lines.
     let half = (n_slots / n_points as usize / 2).max(SLOTS_IN_SECOND);
     let mean = |nth: i32, count: fn(&Slot) -> u32| {
         let middle = nth as usize * n_slots / n_points as usize;
@@ -219,7 +222,7 @@ pub fn curves(settings: &Settings, outcome: &ServiceOutcome, layout: &Layout) ->
     let end_x = left + n_points * STEP;
     let has_storm = y(most) < asked_y - 14;
     let mut levels = vec![("0".to_owned(), bottom), (settings.asked_per_s.to_string(), asked_y)];
-    // What everybody sends who tries as often as possible, if it comes to that.
+    // Add a tick at the fully amplified load, if the run reaches it.
     let storm = settings.asked_per_s * u32::from(settings.n_tries);
     levels.extend((has_storm && storm <= most).then(|| (storm.to_string(), y(storm))));
     Curves {
@@ -238,7 +241,7 @@ pub fn curves(settings: &Settings, outcome: &ServiceOutcome, layout: &Layout) ->
     }
 }
 
-/// The times that are named: where the trouble begins and ends, and the end.
+/// Returns time-axis ticks for both ends of the run and of the incident, skipping any that would overlap.
 fn times(settings: &Settings, layout: &Layout) -> Vec<(String, i32)> {
     let [left, right, ..] = layout.chart;
     let mut times: Vec<(String, i32)> = Vec::new();
@@ -253,7 +256,7 @@ fn times(settings: &Settings, layout: &Layout) -> Vec<(String, i32)> {
     times
 }
 
-/// When the breaker was open or tested the service.
+/// Returns the intervals during which the circuit breaker was open or half-open.
 fn open(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[Tick; 2]> {
     let mut spans: Vec<[Tick; 2]> = Vec::new();
     let mut since = None;
@@ -268,7 +271,7 @@ fn open(settings: &Settings, outcome: &ServiceOutcome) -> Vec<[Tick; 2]> {
     spans
 }
 
-/// What is written into the chart, where there is room for it.
+/// Returns the labels inside the chart, omitting those that do not fit.
 fn notes(
     settings: &Settings,
     outcome: &ServiceOutcome,

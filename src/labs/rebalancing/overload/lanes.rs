@@ -1,8 +1,8 @@
-//! Every node over time as a lane of marks: pure geometry.
+//! Pure geometry of the overload timeline, which has one lane of state marks per node.
 
 use faultline_model::placement::overload::{DURATION_S, LATE_MS, Moment, OverloadOutcome, TROUBLE_S};
 
-/// How many seconds are one mark, of which the worst counts.
+/// Seconds per bin. A bin shows the worst state within it.
 const BIN_S: u32 = 10;
 pub const LEFT: u32 = 30;
 const RIGHT: u32 = 8;
@@ -10,18 +10,18 @@ const WIDE: u32 = 640;
 const NARROW: u32 = 340;
 pub const LANE: u32 = 16;
 const TOP: u32 = 4;
-/// Room for the minutes below.
+/// Space for the time-axis labels.
 const BOTTOM: u32 = 18;
 
-/// What a node was, from good to bad.
+/// State of a node, ordered from best to worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum State {
     Fine,
-    /// Sends or receives a shard.
+    /// Sending or receiving a shard.
     Busy,
-    /// Answers later than a second.
+    /// Taking more than a second to answer.
     Slow,
-    /// Is taken for dead.
+    /// Declared dead by the failure detector.
     Suspected,
     Down,
 }
@@ -37,7 +37,7 @@ impl State {
         }
     }
 
-    /// How high its mark is: states differ in that, too, and not only in colour.
+    /// Returns the height of the state's mark, so that states differ in more than colour.
     pub fn height(self) -> u32 {
         match self {
             State::Fine => 1,
@@ -48,39 +48,40 @@ impl State {
     }
 }
 
-/// A mark: a state from one place to another.
+/// An interval during which a node is in one state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Mark {
     pub state: State,
     pub x: u32,
     pub width: u32,
-    /// The foot of it.
+    /// Y coordinate of the mark's baseline.
     pub y: u32,
 }
 
-/// What is drawn.
+/// Geometry of the timeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lanes {
-    /// By node; one that was added begins later.
+    /// Marks of each node. The lane of a node that was added starts later.
     pub lanes: Vec<Vec<Mark>>,
     pub width: u32,
     pub height: u32,
-    /// When the trouble begins, and each ten minutes with their names.
+    /// X coordinate of the start of the incident.
     pub trouble_x: u32,
+    /// Time-axis ticks every ten minutes, as (x, label).
     pub ticks: Vec<(u32, String)>,
 }
 
-/// Where a second stands in a picture of that width.
+/// Maps a second to its x coordinate in a timeline of the given width.
 fn x(second: u32, width: u32) -> u32 {
     LEFT + (width - LEFT - RIGHT) * second / DURATION_S
 }
 
-/// The foot of a node's lane.
+/// Returns the y coordinate of a lane's baseline.
 pub fn foot(node: usize) -> u32 {
     TOP + (node as u32 + 1) * LANE
 }
 
-/// The lanes of a run.
+/// Computes the timeline of a run.
 pub fn lanes(outcome: &OverloadOutcome, is_narrow: bool) -> Lanes {
     let width = if is_narrow { NARROW } else { WIDE };
     let n_nodes = outcome.moments.last().map_or(0, Vec::len);

@@ -1,4 +1,5 @@
-//! The panel on overload: the same trouble twice, once the cluster decides what moves and once a human.
+//! Compares automatic and manual rebalancing under the same incident. Automatic rebalancing can turn the false
+//! positives of a failure detector into a cascading failure.
 
 mod lanes;
 
@@ -15,26 +16,26 @@ use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{hint, panel, status};
 use crate::viz::chart::{Axis, Chart, Series, chart};
 
-/// How many events are listed.
+/// Maximum number of events listed.
 const EVENTS_MAX: usize = 60;
-/// How many seconds are a point of the chart.
+/// Seconds per point of the chart.
 const POINT_S: usize = 20;
 
-/// Both runs of the same settings: the cluster decides, the human decides.
+/// Outcomes of the same settings under automatic and under manual rebalancing.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Both(pub [OverloadOutcome; 2]);
 
 impl Both {
-    /// Runs both.
+    /// Runs both simulations.
     pub fn of(settings: &Overload) -> Both {
         Both(DECIDERS.map(|decider| overload::run(&Overload { decider, ..*settings })))
     }
 }
 
-/// Who decides, in the order of [`Both`].
+/// The deciders, in the order of [`OverloadRuns`].
 pub const DECIDERS: [Decider; 2] = [Decider::Cluster, Decider::Human];
 
-/// The panel.
+/// Renders the overload panel.
 pub fn overloaded(session: &Session<RebalancingConfig>, both: &Both, is_narrow: bool) -> Html {
     let drawn = |(decider, outcome): (&Decider, &OverloadOutcome)| side(*decider, outcome, is_narrow);
     panel(
@@ -70,14 +71,14 @@ fn settings(session: &Session<RebalancingConfig>) -> Html {
     }
 }
 
-/// What both came to.
+/// Renders the totals of both runs.
 fn sums(both: &Both) -> Html {
     let side = |(decider, outcome): (&Decider, &OverloadOutcome)| row(words::decider(*decider), words::sums(outcome));
     let rows = DECIDERS.iter().zip(&both.0).map(side).collect();
     table(words::SUMS, &head(&words::SUMS_HEAD), rows)
 }
 
-/// The share of requests that fail, over time.
+/// Renders the share of failed requests over time.
 fn failing(both: &Both, is_narrow: bool) -> Html {
     let series = DECIDERS.iter().zip(&both.0).map(|(decider, outcome)| {
         let points = outcome.moments.chunks(POINT_S).zip(outcome.failed.chunks(POINT_S)).enumerate();
@@ -103,7 +104,7 @@ fn failing(both: &Both, is_narrow: bool) -> Html {
     })
 }
 
-/// Every node over time, and what happened, for one of the two.
+/// Renders one run: each node's state over time, and the event log.
 fn side(decider: Decider, outcome: &OverloadOutcome, is_narrow: bool) -> Html {
     let drawn = lanes::lanes(outcome, is_narrow);
     let n_more = outcome.events.len().saturating_sub(EVENTS_MAX);

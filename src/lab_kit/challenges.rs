@@ -1,4 +1,4 @@
-//! Goals that the page marks. What a condition means is the lab's own.
+//! The list of a lab's challenges, each with its conditions marked as met or open. The lab evaluates the conditions.
 
 use yew::prelude::*;
 
@@ -9,25 +9,27 @@ use crate::platform::route::Route;
 use crate::ui::presenter_link::{self, going, present_button};
 use crate::ui::widgets::nothing;
 
-/// The heading.
+/// The section heading.
 pub const CHALLENGES: &str = "Challenges";
 const WON: &str = "✓ Solved. Copy the link to show it.";
 const START_HERE: &str = "Start here";
 
-/// One condition of a challenge, with how it stands.
+/// One condition of a challenge, evaluated against the current run.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Condition {
     pub words: String,
     pub is_met: bool,
 }
 
-/// The challenges of a lab. `condition` marks one, by its name and value; one that the lab does not know is left out,
-/// and the tests see that none is.
+/// Renders a lab's challenges.
+///
+/// `condition` evaluates a condition from its name and value. Conditions that the lab does not know are omitted; the
+/// tests check that there are none.
 pub fn challenges(lab: &str, condition: impl Fn(&str, &str) -> Option<Condition>) -> Html {
     challenges_with(lab, &condition, &|_| None)
 }
 
-/// The same with what a lab has `more` for whoever has solved one.
+/// Like [`challenges`], and appends the output of `more` to each solved challenge.
 pub fn challenges_with(
     lab: &str,
     condition: &dyn Fn(&str, &str) -> Option<Condition>,
@@ -53,7 +55,7 @@ fn entry(
         <Challenging key={challenge.id} {challenge} {is_won}>
             <h3>{ challenge.title }</h3>
             <p>{ challenge.goal }</p>
-            // The names are for frames, which say what of a host's goal is not among them.
+            // `data-condition` lets an embedded lab report which conditions of the host's goal it does not have.
             <ul>{ for conditions.into_iter().enumerate().map(|(at, (name, condition))| html! {
                 <li key={at} class={if condition.is_met { "met" } else { "open" }} data-condition={name}>
                     { if condition.is_met { "✓ " } else { "○ " } }{ condition.words }
@@ -72,8 +74,8 @@ struct ChallengingProps {
     children: Html,
 }
 
-/// A challenge with the ways to begin it. It finds out by itself whether a lecture hall works on it: the page around it
-/// may stay as it is.
+/// A challenge with its start and present buttons. It reads the presenter state itself, so the surrounding page need
+/// not re-render when that changes.
 #[component]
 fn Challenging(ChallengingProps { challenge, is_won, children }: &ChallengingProps) -> Html {
     let (site, challenge) = (use_site(), *challenge);

@@ -1,4 +1,4 @@
-//! What a lab gives to the rest of the playground: its page, its picture, its report, and what teachers can set.
+//! [`LabDescriptor`]: a lab's interface to the rest of the app (page, static view, report and embed options).
 
 use yew::Html;
 
@@ -6,27 +6,26 @@ use crate::content::Lab;
 use crate::platform::query::Note;
 use crate::ui::viewport::Room;
 
-/// Something of a lab's page that a teacher can fix or hide: its name in links, and its label.
+/// A setting that an embed can lock, or an element that it can hide: its name in URLs and its label.
 pub type Knob = (&'static str, &'static str);
 
-/// A lab with all that it does. Only its own part of the program and the tests hold it: naming it brings its code
-/// along.
+/// A lab's metadata and entry points. Only the lab's own chunk and tests may refer to it, because a reference links in
+/// all of the lab's code.
 pub struct Exhibit {
     pub lab: Lab,
-    /// The keys of its links that can be locked where it is embedded, each with the label of its control. The
-    /// fingerprint and the place of the playhead are none.
+    /// The query keys that an embed can lock, each with its control's label. Excludes the fingerprint and the playhead.
     pub keys: &'static [Knob],
-    /// The parts of its page that can be hidden there: the class of each element, and how it is called.
+    /// The elements that an embed can hide, as CSS class and label.
     pub parts: &'static [Knob],
-    /// The interactive part of its page.
+    /// Renders the lab's interactive view.
     pub view: fn() -> Html,
-    /// Runs the scenario of a link query and says the outcome in sentences.
+    /// Runs the scenario in a query string and describes the outcome as text.
     pub report: fn(query: &str) -> Report,
-    /// The link query that says the same as this one, in canonical form.
+    /// Normalises a query string to its canonical form.
     pub canonical: fn(query: &str) -> String,
-    /// The picture of a scenario, as it is drawn on the page.
+    /// Renders a scenario's visualisation statically, as it appears on the page.
     pub picture: fn(&PictureQuery) -> Html,
-    /// Links that this version promises to understand for ever, with the fingerprints of their traces.
+    /// Query strings that must replay identically in all future versions, with their trace fingerprints.
     pub promised: &'static [(&'static str, &'static str)],
 }
 
@@ -36,21 +35,20 @@ impl PartialEq for Exhibit {
     }
 }
 
-/// A scenario to look at, and how much room there is for it.
+/// Input to a static rendering: a scenario and the viewport to fit it into.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct PictureQuery {
-    /// The lab's link query.
+    /// The lab's query string.
     pub query: String,
     pub room: Room,
 }
 
-/// The outcome of a scenario, in sentences: what can be copied, and what the evidence of cards and presets is held
-/// against.
+/// A scenario's outcome as text. Users can copy it, and tests check the evidence of cards and presets against it.
 #[derive(Clone)]
 pub struct Report {
     pub text: String,
-    /// A short name of the whole trace: equal traces have equal fingerprints.
+    /// A short hash of the whole trace.
     pub fingerprint: String,
-    /// What of the query could not be used.
+    /// Warnings about invalid parts of the query.
     pub notes: Vec<Note>,
 }

@@ -1,9 +1,8 @@
-//! Keys that people bring: pasted, opened as a file, or dropped here. They stay in the page and are sent nowhere.
+//! Form field for importing keys: pasted, opened as a file or dropped. The keys never leave the browser.
 //!
-//! A text is read a piece at a time, from a file as from the field, so fifty megabytes freeze nothing, and reading can
-//! be stopped. Its first rows say how it is read; if they leave that open, the page shows the columns and asks. A file
-//! without a key changes nothing. What is wrong with rows is told by [`account`], from what was read, wherever that is
-//! kept.
+//! Input is read in pieces, so 50 MB do not block the page and the import can be cancelled. The format is detected from
+//! the first rows; if it is ambiguous, the field shows the columns and asks. A file without keys changes nothing.
+//! Invalid rows are reported separately by [`import_report`], wherever the result is stored.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -21,59 +20,57 @@ use crate::ui::table::{Row, head, table, text};
 use crate::ui::widgets::{hint, message, nothing};
 use crate::viz::strings::{self, own_keys as key_words};
 
-/// How much is read at a time, in bytes: some milliseconds' worth, also on a slow phone.
+/// Bytes read per step: a few milliseconds of work, even on a slow phone.
 const PIECE_BYTES: usize = 1 << 17;
-/// How often the page says how far it is, in milliseconds.
+/// Interval between progress updates, in milliseconds.
 const NEWS_MS: f64 = 150.0;
 
-/// What was read.
+/// The result of a key import.
 #[derive(Clone)]
 pub struct Taken {
     pub own: ImportedKeys,
-    /// What it was read from, if that is short.
+    /// The source text, if it is at most `text_max` bytes long.
     pub text: Option<String>,
 }
 
 #[derive(Properties)]
 pub struct OwnKeysFieldProps {
-    /// The longest text that is given back, in bytes.
+    /// Maximum length of [`KeyImport::text`], in bytes.
     pub text_max: usize,
-    /// What stands in the field at first.
+    /// Initial content of the text area.
     #[prop_or_default]
     pub text: AttrValue,
     pub on_take: Callback<Taken>,
 }
 
-/// `on_take` is made anew with each rendering, as is what it does.
+/// Never equal: `on_import` is recreated on every render and captures new state.
 impl PartialEq for OwnKeysFieldProps {
     fn eq(&self, _: &Self) -> bool {
         false
     }
 }
 
-/// What is going on.
 #[derive(Clone, PartialEq)]
 enum Stage {
     Idle,
-    /// Of so many bytes, so many are read.
     Reading {
         n_bytes: usize,
         n_read: usize,
     },
     Stopped,
-    /// Why nothing was taken.
+    /// The import failed with this message.
     Failed(&'static str),
-    /// What is asked of a text before it is read.
+    /// The format is ambiguous, so the user must choose.
     Asking(Blob, Doubt),
 }
 
-/// The field, the file, and how far they are read.
+/// A text area, a file picker and the import's progress.
 #[component]
 pub fn OwnKeysField(props: &OwnKeysFieldProps) -> Html {
     let stage = use_state(|| Stage::Idle);
     let field = use_node_ref();
     file_import::use_readers_ahead();
-    // Which reading is wanted: those of other numbers stop.
+    // Incremented for each import. An import with an older generation stops.
     let wanted = use_memo((), |()| Cell::new(0_u32));
     {
         let wanted = wanted.clone();
@@ -129,7 +126,8 @@ pub fn OwnKeysField(props: &OwnKeysFieldProps) -> Html {
     }
 }
 
-/// How far it is, and the way to stop it. There from the beginning, so that it is read out.
+/// Renders the progress bar and cancel button. The live region is always present, so that screen readers announce
+/// changes.
 fn progress(stage: &Stage, reading: Reading) -> Html {
     let (text, bar) = match stage {
         Stage::Idle => ("", nothing()),
@@ -154,7 +152,7 @@ fn progress(stage: &Stage, reading: Reading) -> Html {
     html! { <div class="work"><span role="status">{ text }</span>{ bar }</div> }
 }
 
-/// A reading that goes on while it is the one that is wanted.
+/// Runs imports asynchronously. Starting a new one cancels the previous one.
 #[derive(Clone)]
 struct Reading {
     wanted: Rc<Cell<u32>>,
@@ -164,7 +162,7 @@ struct Reading {
 }
 
 impl Reading {
-    /// Begins with another text; what was being read is given up.
+    /// Starts an import and abandons the one in progress.
     fn begin(&self, blob: Option<Blob>, how: How) {
         let number = self.wanted.get().wrapping_add(1);
         self.wanted.set(number);
@@ -192,11 +190,11 @@ impl Reading {
         self.stage.set(Stage::Stopped);
     }
 
-    /// All of a text, unless it is not wanted any more.
+    /// Reads the whole blob, or stops early if `id` is no longer the current generation.
     async fn read(&self, blob: &Blob, number: u32, mut how: How) -> Result<Taken, Unread> {
         let readers = file_import::readers().await?;
         let blob = &(readers.plain)(blob.clone()).await;
-        // One byte more than is read, so that the reader knows of it.
+        // One byte over the limit, so that the parser notices the excess.
         let n_bytes = (blob.size() as usize).min(BYTES_MAX + 1);
         let mut whole = Vec::new();
         let (mut reader, mut decoder, mut is_plain) = (Reader::new(n_bytes), None, true);
@@ -216,7 +214,8 @@ impl Reading {
                 decoder = (plan.letters != UTF_8).then(|| (readers.decoder)(plan.letters));
                 is_plain = decoder.is_none() && plan.layout.is_none();
             } else if decoder.is_none() {
-                // The first letters that are not UTF-8 may come late; then the text is read again from its start.
+                // The first invalid UTF-8 may appear late. The text is then read again from the start in the new
+                // encoding.
                 let n_cut = piece.iter().take(3).take_while(|byte| **byte & 0xc0 == 0x80).count();
                 let plan = (readers.keys)(&piece[n_cut..], How { letters: None, part: Some(0) });
                 match plan {
@@ -234,7 +233,7 @@ impl Reading {
             }
             match &mut decoder {
                 Some(decoder) => reader.take(decoder(&piece, end == n_bytes).as_bytes()),
-                // The mark would be the first letter of the first key.
+                // Strip the byte order mark, which would become part of the first key.
                 None if n_read == 0 => reader.take(piece.strip_prefix(b"\xef\xbb\xbf").unwrap_or(&piece)),
                 None => reader.take(&piece),
             }
@@ -248,7 +247,7 @@ impl Reading {
             }
         }
         let own = reader.finish();
-        // A link reads the text without asking, so it gets one that leaves nothing open.
+        // Keys in a URL are parsed without prompting the user, so convert the text to an unambiguous form.
         let text = if is_plain { String::from_utf8(whole).ok() } else { Some(written(&own)) };
         Ok(Taken { own, text: text.filter(|text| n_bytes <= self.text_max && text.len() <= self.text_max) })
     }
@@ -256,7 +255,7 @@ impl Reading {
 
 const UTF_8: &str = "utf-8";
 
-/// Keys and their numbers as a table that can be read in one way only.
+/// Serialises the keys and their columns as unambiguous CSV with a header.
 pub fn written(own: &ImportedKeys) -> String {
     let columns = [("reads", &own.reads), ("writes", &own.writes), ("bytes", &own.bytes)];
     let columns = columns.into_iter().filter_map(|(name, column)| Some((name, column.as_ref()?)));
@@ -270,8 +269,8 @@ pub fn written(own: &ImportedKeys) -> String {
     text
 }
 
-/// What was read, in a sentence, and the first rows that could not be used, each with its fix. `n_keys` may have been
-/// taken out of it.
+/// Renders an import summary and the first invalid rows, each with its fix. `n_keys` is passed separately because the
+/// keys may have been moved out of `imported`.
 pub fn account(own: &ImportedKeys, n_keys: usize) -> Html {
     let bad_row = |bad: &BadRow| Row {
         class: "",
@@ -292,7 +291,7 @@ pub fn account(own: &ImportedKeys, n_keys: usize) -> Html {
     }
 }
 
-/// What was read: `1,200 keys from 1,204 rows of a table; 3 rows could not be used; 1 row repeated an earlier key.`
+/// Summarises an import: the number of keys and rows, the format, and how many rows were invalid or duplicates.
 pub fn sentence(own: &ImportedKeys, n_keys: usize) -> String {
     let format = match own.format {
         None => return key_words::NOTHING.to_owned(),

@@ -1,18 +1,18 @@
-//! What was worked out last: parts that are drawn again with every step of the playhead find it here.
+//! A single-entry memoisation cache, for views that re-render on every playhead step.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// An outcome with what it was made from.
+/// The last computed value and its key.
 pub struct Newest<K, V>(RefCell<Option<(K, Rc<V>)>>);
 
 impl<K: Clone + PartialEq, V> Newest<K, V> {
-    /// Nothing yet.
+    /// Creates an empty cache.
     pub const fn none() -> Newest<K, V> {
         Newest(RefCell::new(None))
     }
 
-    /// The outcome for this key, made anew only if the last one was for another.
+    /// Returns the value for `key`, recomputing it only if the key has changed.
     pub fn of(&self, key: &K, make: impl FnOnce(&K) -> V) -> Rc<V> {
         let mut newest = self.0.borrow_mut();
         match &*newest {

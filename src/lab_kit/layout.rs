@@ -1,15 +1,15 @@
-//! The frame of every lab's page.
+//! The page layout shared by all labs.
 //!
 //! ```text
-//! what the link said that is otherwise now
-//! ┌ stage ─────────────┐ ┌ beside ──────────────┐
-//! │ the picture        │ │ the story            │
-//! │                    │ │ what is chosen most  │
+//! warnings about the query string
+//! ┌ stage ─────────────┐ ┌ sidebar ─────────────┐
+//! │ visualisation      │ │ story                │
+//! │                    │ │ main controls        │
 //! └────────────────────┘ └──────────────────────┘
-//! Predict first · the lab's own drawers · Share
+//! Predict first · the lab's own tabs · Share
 //! ```
 //!
-//! A lab fills the places of a [`Page`], and lists its [`drawers`](super::drawers) in a table.
+//! A lab fills the slots in [`PageSlots`] and declares its [`tabs`](super::tabs) in a table.
 
 use gloo::timers::callback::Timeout;
 use web_sys::Node;
@@ -27,44 +27,44 @@ use crate::platform::{browser, embed};
 use crate::ui::notice::link_notes;
 use crate::ui::viewport::{Room, use_room};
 
-/// What a lab's page keeps besides its settings.
+/// A lab page's UI state, apart from its settings.
 #[derive(Clone)]
 pub struct Frame {
     pub lab: &'static str,
     pub room: Room,
-    /// The id of the open drawer, if one is.
+    /// The id of the open tab, if any.
     pub open: UseStateHandle<Option<&'static str>>,
-    /// Hears that the answer to a question is to be played.
+    /// Called to play the run that answers a prediction question.
     pub on_run: Callback<()>,
-    /// What stands in the place of questions that are not there yet.
+    /// Placeholder text shown while the exercises load.
     pub(super) waiting: AttrValue,
     pub(super) site: Site,
     pub(super) copied: UseStateHandle<Copied>,
 }
 
-/// What a lab puts into the frame.
+/// The content that a lab supplies to the layout.
 #[derive(Default)]
 pub struct Page<'a> {
-    /// Names the lab for the style sheets.
+    /// The lab's CSS class.
     pub class: &'static str,
-    /// What the stage and the place beside it are called.
+    /// The ARIA labels of the stage and the sidebar.
     pub names: [&'static str; 2],
-    /// Gives the fingerprint of the run. It is asked only where the link names one.
+    /// Computes the run's fingerprint. Only called if the URL has one to compare with.
     pub fingerprint: Option<&'a dyn Fn() -> String>,
-    /// Whether the stage still shows the run of earlier settings.
+    /// Whether the stage still shows the run for earlier settings.
     pub is_behind: bool,
-    /// What is to be said of the run before it is seen.
+    /// A notice shown above the stage.
     pub notice: Html,
     pub stage: Html,
     pub story: Html,
     pub controls: Html,
-    /// What stands right under the stage.
+    /// Content directly under the stage.
     pub under: Html,
-    /// The drawers, and whatever else is as wide as the page.
+    /// The tabs and other full-width content.
     pub below: Html,
 }
 
-/// The frame of the lab on this page. No drawer is open, but in an embed that asks one question.
+/// Creates a lab's layout state. All tabs start closed, except in an embed of a single prediction question.
 #[hook]
 pub fn use_frame(lab: &'static str) -> Frame {
     Frame {
@@ -79,32 +79,33 @@ pub fn use_frame(lab: &'static str) -> Frame {
 }
 
 impl Frame {
-    /// The same for a lab whose runs play.
+    /// Sets the `on_run` callback, for labs with playback.
     pub fn playing(self, on_run: Callback<()>) -> Frame {
         Frame { on_run, ..self }
     }
 
-    /// Whether this drawer is open.
+    /// Returns whether the tab `id` is open.
     pub fn has_open(&self, id: &str) -> bool {
         *self.open == Some(id)
     }
 
-    /// What opens a drawer from elsewhere on the page, and leads there: the pressed button may be gone by then.
+    /// Returns a callback that opens a tab and moves the focus to it, since the button that was pressed may be gone by
+    /// then.
     pub fn opening(&self, id: &'static str) -> Callback<()> {
         let open = self.open.clone();
         Callback::from(move |()| {
             open.set(Some(id));
-            // Once it is drawn.
+            // Wait until it has rendered.
             Timeout::new(0, move || browser::reach(&format!("[aria-controls={id}]"))).forget();
         })
     }
 
-    /// The page.
+    /// Renders the page.
     pub fn view<C: Config>(&self, session: &Session<C>, page: Page) -> Html {
         self.around(page, link_notes(&session.notes), session.config.trace().as_deref(), undo_keys(session))
     }
 
-    /// The same, compiled once for all labs.
+    /// Non-generic body of `view`, so that it is compiled only once for all labs.
     fn around(&self, page: Page, notes: Html, promised: Option<&str>, onkeydown: Callback<KeyboardEvent>) -> Html {
         let [stage, beside] = page.names;
         let fingerprint = page.fingerprint.filter(|_| !page.is_behind);
@@ -124,13 +125,13 @@ impl Frame {
     }
 }
 
-/// The picture that stood in the page's HTML, if the page was opened here and shows what its HTML did.
+/// Returns the prerendered visualisation, if this page was the entry page and still shows the same scenario.
 #[hook]
 pub fn use_first_picture() -> Option<Node> {
     (*use_state(browser::first_picture)).clone()
 }
 
-/// The stage while the first run is worked out. `bar` says how far that is.
+/// Renders the stage while the first run is being computed.
 pub fn unfinished(first: Option<Node>, bar: Html) -> Html {
     html! { <><div class="squared unfinished">{ first.map_or_else(Html::default, Html::VRef) }</div>{ bar }</> }
 }

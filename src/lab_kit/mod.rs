@@ -1,10 +1,10 @@
-//! What every lab's page has. The kit knows no lab.
+//! Building blocks shared by all lab pages. Nothing here depends on a specific lab.
 //!
-//! - [`exhibit`]: what a lab gives to the rest of the playground
-//! - [`setting`], [`fields`], [`numbers`], [`session`]: settings as rows, their controls, and a visit with undo
-//! - [`frame`], [`drawers`], [`later`]: the page, what it offers below the picture, and how that is fetched
-//! - [`story`], [`hall`]: what the page opens with, and the same before a lecture hall
-//! - [`film_stage`], [`queue_stage`]: what several labs put into the frame alike
+//! - [`descriptor`]: a lab's interface to the rest of the app
+//! - [`setting`], [`controls`], [`service_inputs`], [`session`]: declarative settings, their controls, and undo
+//! - [`layout`], [`tabs`]: the page layout and the tabs below the visualisation
+//! - [`story`], [`presenter`]: the guided opening, and presenter mode
+//! - [`timeline_page`], [`queue_page`]: page hosts shared by several labs
 
 pub mod challenges;
 pub mod controls;

@@ -1,6 +1,6 @@
-//! Predict first: a lab's presets, each a question about a run that is answered before the run is shown.
+//! The "Predict first" panel: each of a lab's presets asks the student to predict a run before seeing it.
 //!
-//! The answer locks, then the lab opens at the preset's state, so that the picture confirms or contradicts it.
+//! The answer is locked, then the lab loads the preset so that the run confirms or refutes the prediction.
 
 use yew::prelude::*;
 
@@ -14,34 +14,34 @@ use crate::study::shuffle::shuffled;
 use crate::ui::flashcard::choices::{Choices, choices};
 use crate::ui::presenter_link::{going, present_button};
 
-/// Where a lab has its picture.
+/// DOM id of a lab's visualisation.
 pub const PICTURE_ID: &str = "picture";
-/// The heading.
+/// The section heading.
 pub const PREDICT_FIRST: &str = "Predict first";
 
 #[derive(Properties, PartialEq)]
 pub struct PredictionsProps {
     /// The lab's id.
     pub lab: AttrValue,
-    /// What is said here until the presets are there.
+    /// Text to show while the presets load.
     pub waiting: AttrValue,
-    /// Hears that a run was asked for.
+    /// Called when the user asks to see a run.
     #[prop_or_default]
     pub on_run: Callback<()>,
 }
 
-/// The presets of a lab.
+/// A lab's presets as prediction questions.
 #[component]
 pub fn Predictions(props: &PredictionsProps) -> Html {
     let presets = content::presets_of(&props.lab);
-    // Until one is opened by hand, the one that the link names.
+    // Until the user selects a preset, the one named in the URL is open.
     let open = use_state(|| None::<usize>);
-    // The choices made, by preset: a prediction is final.
+    // The answer given for each preset. Answers cannot be changed.
     let made = use_state(Vec::<(&'static str, usize)>::new);
     let site = use_site();
     let asked = || embed::preset().and_then(|id| presets.iter().position(|preset| preset.id == id));
     let open_at = open.or_else(asked).unwrap_or_default();
-    // The choice that was pressed is closed now: whoever pressed it goes on with what follows.
+    // The pressed choice is now disabled, so move focus to the next control.
     use_effect_with(made.len(), |n| {
         if *n > 0 {
             browser::focus_if_lost(".show-run");
@@ -87,7 +87,7 @@ pub fn Predictions(props: &PredictionsProps) -> Html {
     }
 }
 
-/// Runs the preset again, whatever has been changed since, and brings the picture into view.
+/// Reloads the preset, discarding later changes, and scrolls to the visualisation.
 fn show(run: &impl Fn()) {
     run();
     browser::scroll_to(PICTURE_ID);

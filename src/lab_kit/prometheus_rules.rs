@@ -1,7 +1,8 @@
-//! Alarms as a file for Prometheus: a recorded ratio for each window, and an alert for each rule. Pure.
+//! Generates a Prometheus rules file for burn-rate alerts: a recording rule for each window and an alerting rule for
+//! each [`Rule`]. Pure.
 //!
-//! Names follow Prometheus's documentation: recorded series are called `level:metric:operations`, and durations have
-//! one unit.
+//! It follows the Prometheus conventions: recorded series are named `level:metric:operations`, and each duration has a
+//! single unit.
 
 use std::fmt::Write;
 
@@ -10,18 +11,18 @@ use faultline_model::tick::Tick;
 
 use crate::viz::chart::axis::label;
 
-/// The name of the file.
+/// File name for the download.
 pub const FILE: &str = "error-budget.rules.yml";
-/// Its type.
+/// MIME type of the file.
 pub const TYPE: &str = "application/yaml";
 const NO_RULES: &str = "# Choose a rule in the settings first.\n";
 
-/// The same service with all rules, each with its short window.
+/// Returns the settings with all rules and their short windows enabled.
 pub fn all_rules(settings: &Settings) -> Settings {
     Settings { has_rule: [true; RULES.len()], has_short: true, ..settings.clone() }
 }
 
-/// All rules for a service of which so many of a million requests may fail.
+/// Returns the file with all rules, for an error budget of `allowed_ppm` failures per million requests.
 pub fn workbook(allowed_ppm: u32) -> String {
     rules(&Settings {
         per_hour: 1,
@@ -35,23 +36,23 @@ pub fn workbook(allowed_ppm: u32) -> String {
     })
 }
 
-/// Millionths as a percentage without its sign: `0.05`.
+/// Formats parts per million as a percentage without the sign: `0.05`.
 pub fn percent(ppm: u32) -> String {
     label(i64::from(ppm) * 100)
 }
 
-/// What is gone of a month's errors when a rule rings, in per cent.
+/// Returns the percentage of the monthly error budget that is spent when the rule fires.
 pub fn gone_percent(rule: &Rule) -> u64 {
-    // At a burn rate of 1, a month's errors last a month.
+    // At a burn rate of 1, the budget lasts exactly one month.
     u64::from(rule.rate_tenths) * 10 * rule.long.0 / PERIOD.0
 }
 
-/// The share of failed requests at which a rule rings, in millionths.
+/// Returns the error rate at which the rule fires, in parts per million.
 pub fn limit_ppm(settings: &Settings, rule: &Rule) -> u32 {
     rule.rate_tenths * settings.allowed_ppm / 10
 }
 
-/// The long window of a rule, as a part of a sentence.
+/// Describes a rule's long window, for use within a sentence.
 pub fn long_window(window: Tick) -> &'static str {
     match window.0 / Tick::HOUR.0 {
         1 => "an hour",
@@ -60,7 +61,7 @@ pub fn long_window(window: Tick) -> &'static str {
     }
 }
 
-/// Where the share comes from at which a rule rings.
+/// Explains how the rule's threshold follows from its burn rate.
 pub fn pace(settings: &Settings, rule: &Rule) -> String {
     let (limit, allowed) = (percent(limit_ppm(settings, rule)), percent(settings.allowed_ppm));
     let why = match rule.rate_tenths {
@@ -71,7 +72,7 @@ pub fn pace(settings: &Settings, rule: &Rule) -> String {
     format!("{why}. At this pace, {gone} % of a month’s allowed errors are gone in {window}.")
 }
 
-/// The file's text.
+/// Returns the rules file as YAML.
 pub fn rules(settings: &Settings) -> String {
     let chosen: Vec<&Rule> =
         RULES.iter().enumerate().filter(|(nth, _)| settings.has_rule[*nth]).map(|(_, rule)| rule).collect();
@@ -91,7 +92,7 @@ pub fn rules(settings: &Settings) -> String {
     );
     for window in windows {
         let window = window.compact();
-        // Writing to a text never fails.
+        // Writing to a `String` cannot fail.
         let _ = write!(
             text,
             "      - record: job:http_request_errors:ratio_rate{window}\n        expr: |\n          \
@@ -112,7 +113,7 @@ fn alert(settings: &Settings, rule: &Rule) -> String {
     let long = rule.long.compact();
     let mut conditions = vec![burns(rule.long)];
     conditions.extend(settings.has_short.then(|| burns(rule.short)));
-    // The counter is read at intervals, so an increase of two may be measured as a little less.
+    // The counter is scraped at intervals, so an increase of two may be measured as slightly less.
     conditions.extend((settings.n_failed_min > 1).then(|| {
         let least = settings.n_failed_min - 1;
         format!("sum by (job) (increase(http_requests_total{{code=~\"5..\"}}[{long}])) > {least}.5")
@@ -137,8 +138,8 @@ mod tests {
         Settings { per_hour: 1, allowed_ppm, curve, has_rule, has_short, n_failed_min, end, seed: 1 }
     }
 
-    /// What stands in a file, line by line: how far a line is indented, its key and its value. A list's item begins
-    /// with a dash, which is a part of the indentation; what follows a `|` is one value.
+    /// Parses our subset of YAML into (indent, key, value) lines. A list item's dash counts as indentation, and a `|`
+    /// block is one value.
     fn read(text: &str) -> Vec<(usize, &str, String)> {
         let mut read: Vec<(usize, &str, String)> = Vec::new();
         let mut block = None;
@@ -160,8 +161,8 @@ mod tests {
         text.starts_with(is_letter) && text.chars().all(|c| is_letter(c) || c.is_ascii_digit())
     }
 
-    /// What `promtool check rules` asks of a file: one group with a name; rules that record or alert, each with an
-    /// expression, and with names that Prometheus takes.
+    /// Checks what `promtool check rules` requires: one named group of recording and alerting rules, each with an
+    /// expression and a valid name.
     fn check_grammar(text: &str) {
         let read = read(text);
         assert_eq!(read[..3].iter().map(|(_, key, _)| *key).collect::<Vec<_>>(), ["groups", "name", "rules"]);
@@ -179,7 +180,7 @@ mod tests {
             let expression = &rule[1].2;
             let n = |c: char| expression.matches(c).count();
             assert!(!expression.is_empty() && n('(') == n(')') && n('[') == n(']') && n('{') == n('}'), "{expression}");
-            // An alert looks only at what was recorded before, or at the counter itself.
+            // An alert may use only series recorded earlier, or the counter itself.
             for used in expression.split(' ').filter(|word| word.starts_with("job:")) {
                 assert!(recorded.iter().any(|name| name == used), "{used} is not recorded: {text}");
             }

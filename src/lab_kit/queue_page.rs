@@ -1,4 +1,4 @@
-//! What labs about queues put into the frame: a picture that plays, its result, and a few settings beside it.
+//! Page host for the queueing labs: an animated visualisation, its result, and a few settings in the sidebar.
 
 use std::rc::Rc;
 
@@ -32,7 +32,7 @@ pub struct QueueStage<C: Config, R: 'static> {
     drawers: Coming<QueueVisit<C, R>>,
 }
 
-/// What the promises and the drawers are made from.
+/// Props of the lazily loaded guarantees and tabs.
 #[derive(Clone)]
 pub struct QueueVisit<C: Config, R> {
     pub session: Session<C>,
@@ -41,7 +41,7 @@ pub struct QueueVisit<C: Config, R> {
     pub playhead: Playhead,
 }
 
-/// A run as the stage shows it.
+/// A run as shown on the stage.
 pub struct QueuePicture<'a, R> {
     pub run: Rc<R>,
     /// The setup that is drawn, and a name that no other run's picture has.
@@ -60,11 +60,11 @@ pub struct QueuePicture<'a, R> {
     pub bar: Html,
     /// The keys of the settings beside the picture.
     pub chosen: &'static [&'static str],
-    /// What stands under the picture.
+    /// Content directly under the visualisation.
     pub under: Html,
 }
 
-/// The stage of the lab on this page, with the `names` of a [`Page`]. Its parts are fetched once the picture stands.
+/// Creates the page host. `names` are the ARIA labels in [`PageSlots`]. The lazy views load after the first render.
 #[hook]
 pub fn use_stage<C: Config, R: 'static>(
     names: [&'static str; 2],
@@ -74,7 +74,7 @@ pub fn use_stage<C: Config, R: 'static>(
     let (session, frame) = (use_session::<C>(), use_frame(C::LAB));
     let story = use_story(&session).view(&session, None, frame.opening(CHALLENGES_DRAWER));
     let (promises, drawers, first) = (use_later(promises), use_later(drawers), use_first_picture());
-    // The promises lead to no moment of a run, so this one never moves.
+    // The guarantees link to no point in time, so this playhead never moves.
     let playhead = use_playhead(&[], Tick::ZERO, &Callback::noop());
     let page = Page { class: "queues", names, story, ..Page::default() };
     QueueStage { session, frame, page, first, playhead, promises, drawers }

@@ -1,10 +1,10 @@
-//! The numbers of the reader's own service, in the same units in every lab: requests a second, servers, milliseconds.
+//! Inputs for the user's own service, in the same units in every lab: requests per second, servers and milliseconds.
 //!
-//! A lab has settings that suit its story, such as how busy the servers are. That is what developers want to find out.
-//! So a lab may have [`Numbers`], too: a sentence with blanks, and what follows from it. Each blank is one of the lab's
-//! settings. While the sentence is in use, it takes the place of the settings that it replaces.
+//! A lab's settings suit its story. Utilisation, for example, is a setting, but it is what developers want to find out.
+//! So a lab may also define [`ServiceInputs`]: a fill-in-the-blanks sentence and the metrics derived from it. Each
+//! blank is one of the lab's settings. While the sentence is active, the controls that it replaces are hidden.
 //!
-//! Links may say `load`, `servers`, `work` and `timeout` in each of these labs ([`rename`]).
+//! All such labs accept `load`, `servers`, `work` and `timeout` in URLs (see [`apply_key_aliases`]).
 
 use faultline_model::maths::capacity::Service;
 use faultline_model::tick::Tick;
@@ -20,33 +20,33 @@ use crate::platform::query_values::parse_whole;
 use crate::ui::inline_input::Blank;
 use crate::ui::widgets::{button, changing, nothing};
 
-/// Requests a second: the least, and the most that a lab simulates.
+/// Range of the simulated load, in requests per second.
 pub const LOADS: [u32; 2] = [1, 2_000];
-/// Milliseconds of work for a request.
+/// Range of the service time per request, in milliseconds.
 pub const WORKS_MS: [u32; 2] = [1, 10_000];
-/// Milliseconds that callers wait.
+/// Range of the client timeout, in milliseconds.
 pub const TIMEOUTS_MS: [u32; 2] = [10, 30_000];
 
-/// The setting that is requests a second in each sentence.
+/// Key of the requests-per-second setting in every lab.
 const LOAD: &str = "load";
 const LOAD_NAME: &str = "Requests a second";
 const LABEL: &str = "Your own service";
 const BEGIN: &str = "Use your own numbers";
-/// What stands behind requests a second in links, where a lab also counts others.
+/// Unit suffix for requests per second in URLs, for labs that also use other units.
 pub const A_SECOND: &str = "/s";
 
-/// What a lab asks of somebody's own service.
+/// A lab's form for describing the user's own service.
 pub struct Numbers<C: 'static> {
     pub sentence: &'static [Piece<C>],
-    /// Whether the sentence is in use.
+    /// Returns whether the form is active.
     pub is_on: fn(&C) -> bool,
-    /// Takes over what the lab's other settings say.
+    /// Activates the form, initialising it from the lab's other settings.
     pub begin: fn(&mut C),
-    /// What follows from the numbers, and whether it is bad.
+    /// Computes the metrics shown below the sentence.
     pub result: fn(&C) -> Follows,
-    /// The keys of the settings that the sentence replaces.
+    /// The keys of the settings that the form replaces.
     pub instead_of: &'static [&'static str],
-    /// The keys of settings that stand below it.
+    /// The keys of extra settings shown below the form.
     pub with: &'static [&'static str],
 }
 
@@ -56,25 +56,25 @@ pub enum Piece<C: 'static> {
     Asks(Number<C>),
 }
 
-/// A number in the sentence.
+/// A numeric input in the sentence.
 pub struct Number<C: 'static> {
-    /// The setting that it is.
+    /// The key of the setting that it edits.
     pub key: &'static str,
     pub range: [u32; 2],
     pub get: fn(&C) -> u32,
     pub set: fn(&mut C, u32),
 }
 
-/// What follows from somebody's numbers.
+/// The result computed from the user's inputs.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Follows {
-    /// What she wants to know.
+    /// The headline result.
     pub figure: String,
     pub is_bad: bool,
     pub rest: String,
 }
 
-/// The settings beside the picture: by these keys, or the sentence in the place of some of them.
+/// Renders the sidebar controls for `keys`. If the service form is active, it replaces some of them.
 pub fn chosen<C: Config>(session: &Session<C>, keys: &[&'static str]) -> Html {
     let Some(numbers) = C::NUMBERS else { return fields(session, "sizes", keys) };
     let is_on = (numbers.is_on)(&session.config);
@@ -94,7 +94,7 @@ fn entrance<C: Config>(session: &Session<C>, numbers: &'static Numbers<C>) -> Ht
     let session = session.clone();
     let on_begin = Callback::from(move |_| {
         session.change(false, numbers.begin);
-        // The button gives way to the sentence, whose first blank goes on from there.
+        // The sentence replaces the button, so move the focus to its first input.
         Timeout::new(0, || browser::focus(".own-numbers input")).forget();
     });
     html! { <p class="own-numbers-begin">{ button(BEGIN, on_begin) }</p> }
@@ -108,7 +108,7 @@ fn sentence<C: Config>(session: &Session<C>, numbers: &'static Numbers<C>) -> Ht
             let on_give = Callback::from(move |(value, is_gesture)| {
                 session_then.change(is_gesture, move |config| (number.set)(config, value));
             });
-            // A lab may count by another time; here it is a second in each.
+            // A lab's own label may use another time unit; here it is always per second.
             let label = || C::SETTINGS.iter().find(|row| row.key == number.key).map_or("", |row| row.label);
             let name = if number.key == LOAD { LOAD_NAME } else { label() };
             let value = (number.get)(&session.config);
@@ -126,23 +126,23 @@ fn sentence<C: Config>(session: &Session<C>, numbers: &'static Numbers<C>) -> Ht
     }
 }
 
-// --- What follows
+// --- Derived metrics
 
-/// How busy servers are that get so many requests a second, each of which is so much work; and whether that is enough.
+/// Computes the utilisation and headroom of `servers` at `load` requests per second with service time `work`.
 pub fn busy(load: u32, servers: u32, work: Tick) -> Follows {
     let service = Service { load, servers, work, timeout: work, tries: 1, hits_percent: 0, database: load };
     let figure = format!("The servers are {}\u{a0}% busy.", service.busy_percent());
     Follows { figure, is_bad: !service.holds(), rest: headroom(&service) }
 }
 
-/// Requests a second that keep servers so busy, as a whole number within [`LOADS`].
+/// Returns the requests per second that give this utilisation, rounded and clamped to [`LOAD_RANGE`].
 pub fn load_of(busy_percent: u16, servers: u32, work: Tick) -> u32 {
     let all = u64::from(busy_percent) * u64::from(servers) * Tick::SECOND.0;
     let load = (all + 50 * work.0) / (100 * work.0.max(1));
     u32::try_from(load).unwrap_or(u32::MAX).clamp(LOADS[0], LOADS[1])
 }
 
-/// Whether the servers of a service keep up, how many may fail, and how many would be better.
+/// Describes whether the servers keep up, how many may fail, and the recommended number.
 pub fn headroom(service: &Service) -> String {
     let (servers, least, advised) = (service.servers, service.least(), service.advised());
     if !service.holds() {
@@ -156,9 +156,9 @@ pub fn headroom(service: &Service) -> String {
     }
 }
 
-// --- In links
+// --- Query strings
 
-/// Requests a second, where another setting may say as well how many there are.
+/// An optional requests-per-second setting, for labs where another setting can also determine the load.
 pub struct PerSecond<C> {
     pub place: Place<C, Option<u32>>,
 }
@@ -179,19 +179,19 @@ impl<C> Value<C> for PerSecond<C> {
     }
 }
 
-/// Gives numbers in a link the keys that a lab has for them, such as `servers` and `n`. Words keep theirs: in some
-/// labs, `work=uneven` is another setting.
+/// Maps the shared query keys to a lab's own, such as `servers` to `n`. Only numeric values are mapped: in some labs,
+/// `work=uneven` is a different setting.
 pub fn rename(fields: &mut Fields, keys: &[(&str, &str)]) {
     let is_number = |text: &str| text.trim_start().starts_with(|c: char| c.is_ascii_digit());
     keys.iter().for_each(|(from, to)| fields.rename(from, to, is_number));
 }
 
-/// A time in whole milliseconds, as a blank has it.
+/// Converts a duration to whole milliseconds.
 pub const fn to_ms(time: Tick) -> u32 {
     (time.0 / Tick::MILLISECOND.0) as u32
 }
 
-/// The time of a blank.
+/// Converts milliseconds to a duration.
 pub const fn of_ms(ms: u32) -> Tick {
     Tick(ms as u64 * Tick::MILLISECOND.0)
 }

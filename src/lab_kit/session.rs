@@ -1,8 +1,8 @@
-//! One visit to a lab: its configuration, what can be undone, and the link that follows along.
+//! Lab session state: the configuration, undo and redo, and synchronisation with the URL.
 //!
-//! The configuration comes from the link. An edit changes it at once and the link a moment later, without a new entry
-//! in the history: typing does not flood it. Following a link (a preset, Back) replaces the configuration, and can be
-//! undone like an edit.
+//! The configuration is parsed from the query string. An edit changes it at once and updates the URL after a debounce,
+//! replacing the current history entry so that typing does not flood the browser history. Navigation (a preset, Back)
+//! replaces the configuration and can be undone like an edit.
 
 use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::Rc;
@@ -18,31 +18,31 @@ use crate::platform::query::{self, Note};
 use crate::ui::presenter_link;
 use crate::ui::slider::Drag;
 
-/// How many edits can be undone.
+/// Maximum depth of the undo stack.
 pub const UNDO_MAX: usize = 200;
-/// How long the link waits for the next edit, in milliseconds.
+/// Debounce interval for writing the URL, in milliseconds.
 const LINK_DELAY_MS: u32 = 300;
 
-/// A configuration with its past and future.
+/// A configuration with its undo and redo stacks.
 #[derive(Debug, Clone, PartialEq)]
 struct History<C> {
-    // First: two histories are compared at each edit.
+    // First field, because histories are compared on every edit and this one differs soonest.
     present: C,
     past: Vec<Rc<C>>,
     future: Vec<Rc<C>>,
     notes: Vec<Note>,
-    /// Whether the reader's own change led here, and no link, undo or step of the story.
+    /// Whether the last change was a direct user edit, rather than navigation, undo or a story step.
     is_by_hand: bool,
 }
 
 enum Action<C> {
     Edit(C),
-    /// Changes what is present by then, whatever it was when somebody decided to.
+    /// Applies a function to the configuration as it is when the action is reduced, not when it was dispatched.
     Change {
         is_gesture: bool,
         change: Box<dyn FnOnce(&mut C)>,
     },
-    /// Changes what no run depends on.
+    /// Changes view state that does not affect the run.
     Note(Box<dyn FnOnce(&mut C)>),
     Undo,
     Redo,
@@ -50,8 +50,8 @@ enum Action<C> {
 }
 
 impl<C: Config> History<C> {
-    /// An address that says nothing opens the lab's story. A frame whose host has fixed or asked for something has no
-    /// story: there the run stands at its beginning.
+    /// Creates a history from a query string. An empty query opens the lab's story. An embed with locks or a preset has
+    /// no story, so its run starts at time zero.
     fn open(query: &str) -> Self {
         let story = content::story(C::LAB).and_then(<[_]>::first).filter(|_| query.is_empty() && embed::tells_story());
         let (present, notes) = match story {
@@ -89,23 +89,23 @@ impl<C: Config> History<C> {
     }
 }
 
-/// The configuration with the playhead at the beginning of its run, where it has a playhead.
+/// Moves the playhead to time zero, if the lab has one.
 pub fn from_start<C: Config>(mut config: C) -> C {
     if let Some(at) = C::SETTINGS.iter().find(|row| row.key == "at") {
-        // Every run has a beginning.
+        // Zero is always a valid time.
         let _ = at.value.read(&mut config, "0ms");
     }
     config
 }
 
-/// What a link opens: its own query, or the step of the lab's story that it shows to a lecture hall.
+/// Resolves a URL's query to the lab's query: its own settings, or those of the story step that `present=` selects.
 fn opened<C: Config>(query: &str) -> String {
     let (own, shown) = presenter_link::split(query);
-    // A question is asked before anything of its run is seen.
+    // A prediction question must not reveal any of its run.
     if content::presets_of(C::LAB).iter().any(|preset| Some(preset.id) == shown.as_deref()) {
         return from_start(C::from_query(&own).0).to_query();
     }
-    // The first step is what opens anyway.
+    // The first step opens by default.
     let nth = shown.and_then(|shown| shown.parse::<usize>().ok()).filter(|nth| *nth > 1 && own.is_empty());
     match nth.and_then(|nth| content::story(C::LAB)?.get(nth - 1)) {
         Some(step) => query::from_readable(step.scenario),
@@ -114,11 +114,11 @@ fn opened<C: Config>(query: &str) -> String {
 }
 
 thread_local! {
-    /// Makes the query of the newest configuration, from before it is rendered and before the link follows.
+    /// Computes the query of the latest configuration. Set before rendering and before the URL is updated.
     static NEWEST: RefCell<Option<Box<dyn Fn() -> String>>> = const { RefCell::new(None) };
 }
 
-/// The query that shows again what was just asked for, even if showing it went wrong.
+/// Returns the query of the latest configuration, even if rendering it panicked.
 pub fn newest_query() -> Option<String> {
     NEWEST.with_borrow(|newest| newest.as_ref().map(|query| query()))
 }
@@ -135,9 +135,9 @@ impl<C: Config> Reducible for History<C> {
 }
 
 impl<C: Config> History<C> {
-    /// What a host has locked stays as it was, whatever an edit gives; one that cannot be without is not made.
+    /// Restores the settings that the embed host has locked. Rejects the edit if the result would be invalid.
     fn with_locks(before: &Rc<Self>, next: Rc<Self>) -> Rc<Self> {
-        // Nearly every page has none, and an edit may be a step of a slider.
+        // Fast path: few pages have locks, and this runs on every slider step.
         if !embed::has_locks() {
             return next;
         }
@@ -166,7 +166,7 @@ impl<C: Config> History<C> {
             }
             Action::Undo => self.undone(),
             Action::Redo => self.redone(),
-            // The link that we wrote ourselves says what is already so.
+            // A URL that we wrote ourselves matches the current state.
             Action::Open(query) if query == self.present.to_query() => return self,
             Action::Open(query) => {
                 let opened = Self::open(&query);
@@ -176,23 +176,23 @@ impl<C: Config> History<C> {
     }
 }
 
-/// A lab's configuration and what can be done with it.
+/// Handle to a lab's configuration and its undo history.
 pub struct Session<C: Config> {
     pub config: C,
-    /// What the link said that could not be used.
+    /// Warnings about invalid parts of the query string.
     pub notes: Vec<Note>,
     pub can_undo: bool,
     pub can_redo: bool,
-    /// Whether the reader's own change led here, and no link, undo or step of the story.
+    /// Whether the last change was a direct user edit, rather than navigation, undo or a story step.
     pub is_by_hand: bool,
     /// Whether one of the lab's sliders is being dragged.
     pub drag: Drag,
-    /// The keys of the settings that the story is about.
+    /// The keys of the settings that the current and the next story step change, separated by spaces.
     pub marked: Rc<Cell<[&'static str; 2]>>,
-    /// What of the lab is shown to a lecture hall, if one looks on.
+    /// The value of `present=`, if presenter mode is on.
     pub shown: Option<Rc<str>>,
     history: UseReducerDispatcher<History<C>>,
-    /// The settings as a query, once somebody has asked for a stamp: several parts of a page do.
+    /// The settings as a query string, cached because several views ask for the memo key.
     settings: Rc<OnceCell<String>>,
 }
 
@@ -219,12 +219,12 @@ impl<C: Config> PartialEq for Session<C> {
 }
 
 impl<C: Config> Session<C> {
-    /// Whether the story is about this setting.
+    /// Returns whether the story highlights this setting.
     pub fn is_marked(&self, key: &str) -> bool {
         self.marked.get().iter().any(|keys| keys.split(' ').any(|marked| marked == key))
     }
 
-    /// Names all that the controls of the settings show, wherever a playhead stands.
+    /// Returns a memoisation key that covers everything the controls show. It excludes the playhead.
     pub fn stamp(&self) -> String {
         let settings = self.settings.get_or_init(|| {
             let mut config = from_start(self.config.clone());
@@ -234,33 +234,32 @@ impl<C: Config> Session<C> {
         format!("{settings} {} {} {}", self.can_undo, self.can_redo, self.marked.get().join(" "))
     }
 
-    /// Replaces the configuration; can be undone.
+    /// Replaces the configuration. Undoable.
     pub fn edit(&self, next: C) {
         self.dispatch(Action::Edit(next));
     }
 
-    /// Changes the configuration, within a gesture or as a step of its own; what the link promised of the trace no
-    /// longer holds.
+    /// Modifies the configuration and clears the URL's trace fingerprint. A change within a gesture (a drag) joins the
+    /// current undo step; any other starts a new one.
     pub fn change(&self, is_gesture: bool, change: impl FnOnce(&mut C) + 'static) {
         self.dispatch(Action::Change { is_gesture, change: Box::new(change) });
     }
 
-    /// Changes what no run depends on, such as the place of the playhead: nothing to undo, and the trace stays.
+    /// Modifies view state that does not affect the run, such as the playhead. Adds no undo step and keeps the
+    /// fingerprint.
     pub fn note(&self, change: impl FnOnce(&mut C) + 'static) {
         self.dispatch(Action::Note(Box::new(change)));
     }
 
-    /// Shows what the page opens with; can be undone.
+    /// Resets the lab to its initial configuration. Undoable.
     pub fn start_over(&self) {
         self.edit(History::<C>::open("").present);
     }
 
-    /// Takes the last edit back.
     pub fn undo(&self) {
         self.dispatch(Action::Undo);
     }
 
-    /// Makes the edit again that was taken back last.
     pub fn redo(&self) {
         self.dispatch(Action::Redo);
     }
@@ -270,7 +269,7 @@ impl<C: Config> Session<C> {
     }
 }
 
-/// The session of the lab on this page.
+/// Creates the session for the lab on this page.
 #[hook]
 pub fn use_session<C: Config>() -> Session<C> {
     let site = use_site();
@@ -282,7 +281,7 @@ pub fn use_session<C: Config>() -> Session<C> {
         move || History::<C>::open(&opened::<C>(&query))
     });
     {
-        // Only a move opens what the link says. Our own writing of it comes late, and may be older than the next edit.
+        // Re-read the URL only on navigation. Our own debounced writes may be older than the latest edit.
         let (history, query) = (history.dispatcher(), opened::<C>(&site.location.query));
         use_effect_with(site.n_moves, move |_| history.dispatch(Action::Open(query)));
     }
@@ -292,7 +291,7 @@ pub fn use_session<C: Config>() -> Session<C> {
         use_effect_with((history.present.clone(), shown.clone()), move |newest| {
             let (present, shown) = newest.clone();
             let timer = Timeout::new(LINK_DELAY_MS, move || {
-                // A link that says the same in other words, such as an empty one for the default, stays as it is.
+                // Leave an equivalent URL as it is, such as an empty query for the defaults.
                 if History::<C>::open(&written).present != present {
                     write.emit(presenter_link::with(&present.to_query(), shown.as_deref()));
                 }
@@ -314,7 +313,7 @@ pub fn use_session<C: Config>() -> Session<C> {
     }
 }
 
-/// What the tests of every lab's link ask.
+/// Assertions shared by every lab's query string tests.
 #[cfg(test)]
 pub mod testing {
     use expect_test::Expect;
@@ -322,14 +321,14 @@ pub mod testing {
 
     use super::*;
 
-    /// Holds a readable query, in canonical form and with its notes below it, against what is expected.
+    /// Parses an unencoded query and compares its canonical form and warnings with the snapshot.
     pub fn check<C: Config>(query: &str, expect: Expect) {
         let (config, notes) = C::from_query(&query::from_readable(query));
         let notes: Vec<String> = notes.iter().map(Note::to_string).collect();
         expect.assert_eq(&format!("{}\n{}", config.to_query(), notes.join("\n")));
     }
 
-    /// Whatever is made of a query, its own link says the same and without a note.
+    /// Asserts that the configuration parsed from `query` round-trips through its own query without warnings.
     pub fn survives_its_link<C: Config + std::fmt::Debug>(query: &str) -> Result<(), TestCaseError> {
         let (config, _) = C::from_query(query);
         let (again, notes) = C::from_query(&config.to_query());

@@ -1,15 +1,15 @@
-//! A lab's settings, one row each.
+//! Declarative lab settings: a table with one row per setting.
 //!
 //! ```text
-//! row("w", "Confirmations a write needs (W)", &Count { place: place!(w), min: 1, max: |of| of.n })
+//! row("w", "Write quorum (W)", &SliderSetting { lens: lens!(w), min: 1, max: |config| config.n })
 //! ```
 //!
-//! Everything else follows from the rows: how a link is read and written, what a host can lock, what the embed builder
-//! offers, and the control with its undo step. A value is a text wherever it travels, in links and from fields, so each
-//! kind of value says only how that text is read and written, and which native control suits it.
+//! The table drives query string parsing and serialisation, embed locks, the embed builder, and each control with its
+//! undo step. Values travel as text, both in URLs and from form fields, so each kind of value defines only how to parse
+//! and format that text and which control to use.
 //!
-//! The defaults stand in the configuration's own `Default`. A link holds what differs from them, in the order of the
-//! rows. A row may change later ones as it is read: fewer replicas mean smaller quorums.
+//! Defaults come from the configuration's `Default`. A query string holds only the values that differ from them, in
+//! table order. Parsing a row may change later ones: fewer replicas mean smaller quorums.
 
 use faultline_model::decimal::Decimal;
 use faultline_model::tick::Tick;
@@ -25,43 +25,43 @@ use crate::ui::presenter_link;
 
 /// One setting of a lab.
 pub struct Setting<C: 'static> {
-    /// Its name in links. It never changes.
+    /// The query key. It must never change.
     pub key: &'static str,
-    /// The label of its control, which is also its name for teachers who lock it. A row without a label cannot be
-    /// locked: it says what is shown, such as the time of the playhead.
+    /// The control's label, also shown to teachers who lock the setting. A row without a label is view state, such as
+    /// the playhead, and cannot be locked.
     pub label: &'static str,
-    /// What stands below the control.
+    /// Help text below the control.
     pub hint: &'static str,
     pub value: &'static dyn Value<C>,
 }
 
-/// A row: its key in links, the label of its control, and its value.
+/// Creates a setting from its query key, control label and value kind.
 pub const fn row<C>(key: &'static str, label: &'static str, value: &'static dyn Value<C>) -> Setting<C> {
     Setting { key, label, hint: "", value }
 }
 
 impl<C> Setting<C> {
-    /// With a hint below the control.
+    /// Adds help text below the control.
     pub const fn hint(self, hint: &'static str) -> Setting<C> {
         Setting { hint, ..self }
     }
 }
 
-/// How the text of a setting is read, written and chosen.
+/// Parses and formats a setting's value, and selects its control.
 pub trait Value<C> {
-    /// Reads a text from a link or a field into the configuration.
+    /// Parses text from a URL or form field into the configuration.
     ///
     /// # Errors
-    /// What was expected instead, as a sentence without its full stop. The configuration is as it was.
+    /// Describes the expected input, without a full stop. The configuration is unchanged.
     fn read(&self, config: &mut C, text: &str) -> Result<(), String>;
 
-    /// The text that says the present value.
+    /// Formats the current value.
     fn write(&self, config: &C) -> String;
 
-    /// The control for the present configuration.
+    /// Returns the control to show for this configuration.
     fn control(&self, config: &C) -> Control;
 
-    /// Reads a text from a link, as far as it can be used, and notes the rest.
+    /// Parses as much of a URL value as is valid, and reports the rest as warnings.
     fn take(&self, config: &mut C, text: &str, note: &mut dyn FnMut(String)) {
         if let Err(why) = self.read(config, text) {
             note(with_what_was_used(why, &self.write(config)));
@@ -69,62 +69,62 @@ pub trait Value<C> {
     }
 }
 
-/// Apart, because there are as many ways to read a value as there are kinds of settings.
+/// Non-generic, so that it is not duplicated for every `SettingValue` implementation.
 fn with_what_was_used(why: String, used: &str) -> String {
     if used.is_empty() { format!("{why}; ignored") } else { format!("{why}; used {used} instead") }
 }
 
-/// A native control.
+/// The kind of form control for a setting.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Control {
-    /// A slider over whole numbers, whose text may end in a unit.
+    /// An integer slider. The value's text may end in a unit.
     Slider { min: i32, max: i32, unit: &'static str },
-    /// A slider over a few numbers in rising order, where there are too many for a step each.
+    /// A slider over a few ascending values, for ranges too large for unit steps.
     Stops(&'static [u32]),
-    /// A list: each choice as links say it, and its name.
+    /// A dropdown. Each option is a URL value and a label.
     Choice(Vec<(&'static str, &'static str)>),
-    /// A box to tick. The texts of an empty and of a ticked one.
+    /// A checkbox, with the values for unchecked and checked.
     Tick { off: &'static str, on: &'static str },
-    /// A field for a text of at most so many characters.
+    /// A text field with a maximum length in characters.
     Text { chars_max: u32 },
-    /// A list of examples, each with its name, and a field for any other text below it, which has a label of its own.
+    /// A dropdown of labelled examples, above a text field for any other value.
     Examples {
         examples: &'static [(&'static str, &'static str)],
-        /// What a value is called in the list that is none of them.
+        /// The option label for a value that matches no example.
         other: &'static str,
-        /// The label of the field.
+        /// The text field's label.
         label: &'static str,
     },
-    /// A field for a seed, with a button that draws another one.
+    /// A seed field with a button that generates a new seed.
     Seed,
-    /// None: another part of the page changes it.
+    /// No control: another part of the page edits the setting.
     Elsewhere,
 }
 
-/// What all labs' configurations have in common: rows, and the fingerprint of the run that a link promises.
+/// A lab's configuration: a settings table, plus the trace fingerprint that a shared URL carries.
 pub trait Config: Clone + PartialEq + Default + 'static {
-    /// The lab's name in links and in `content/`.
+    /// The lab's id in URLs and in `content/`.
     const LAB: &'static str;
 
-    /// The lab's settings, in the order of its links.
+    /// The lab's settings, in query string order.
     const SETTINGS: &'static [Setting<Self>];
 
-    /// What the lab asks of somebody's own service.
+    /// The lab's form for the user's own service, if it has one.
     const NUMBERS: Option<&'static Numbers<Self>> = None;
 
-    /// The fingerprint of the trace that whoever shared the link saw.
+    /// Returns the fingerprint of the trace that the URL's author saw.
     fn trace(&self) -> &Option<String>;
 
-    /// The same, to change it.
+    /// Returns the fingerprint mutably.
     fn trace_mut(&mut self) -> &mut Option<String>;
 
-    /// Gives settings in a link their keys where they may have other ones, too.
+    /// Maps alias keys in a query to their canonical keys.
     fn rename(_: &mut Fields) {}
 
-    /// Takes out of a link what this lab had once, and notes where it is now.
+    /// Removes keys that this lab no longer supports, with a warning that says where the feature moved.
     fn note_moved(_: &mut Fields) {}
 
-    /// Reads a link's query. Never fails: what cannot be used becomes a note.
+    /// Parses a query string. Never fails: invalid input produces warnings.
     fn from_query(query: &str) -> (Self, Vec<Note>) {
         let mut fields = Fields::parse(query);
         Self::rename(&mut fields);
@@ -134,7 +134,7 @@ pub trait Config: Clone + PartialEq + Default + 'static {
                 value.take(&mut config, &text, &mut |message| fields.note(key, message));
             }
         }
-        // What a lecture hall is shown is the page's affair, and no run depends on it.
+        // Presenter mode is handled by the page and does not affect the run.
         let _ = fields.take_text(presenter_link::KEY);
         *config.trace_mut() = fields.take_text(TRACE).filter(|trace| !trace.is_empty());
         Self::note_moved(&mut fields);
@@ -142,14 +142,14 @@ pub trait Config: Clone + PartialEq + Default + 'static {
         (config, fields.finish(&known))
     }
 
-    /// The query of the link that carries this configuration.
+    /// Serialises the configuration as a query string, omitting defaults.
     fn to_query(&self) -> String {
         let mut reader = Self::default();
         let mut pairs = Vec::new();
         for Setting { key, value, .. } in Self::SETTINGS {
             let text = value.write(self);
             if text != value.write(&reader) {
-                // Whoever reads the link has this setting by the next row. A text of our own can be read.
+                // Mirror the parser's state, because this row may change later defaults. Our own output always parses.
                 let _ = value.read(&mut reader, &text);
                 pairs.push((*key, text));
             }
@@ -158,31 +158,31 @@ pub trait Config: Clone + PartialEq + Default + 'static {
         query::write(&pairs)
     }
 
-    /// The query of a link that also names the run which it shows, by the run's fingerprint.
+    /// Serialises the configuration together with its run's fingerprint.
     fn to_signed_query(&self, fingerprint: &str) -> String {
         let mut shown = self.clone();
         *shown.trace_mut() = Some(signed(fingerprint));
         shown.to_query()
     }
 
-    /// Whether both have the same run, whatever the settings with these keys are. Rows without a label say only what is
-    /// shown of it.
+    /// Returns whether both configurations give the same run, ignoring view state and the space-separated keys in
+    /// `except`.
     fn is_same_run(&self, other: &Self, except: &str) -> bool {
         let rows =
             Self::SETTINGS.iter().filter(|row| !row.label.is_empty() && !except.split(' ').any(|key| key == row.key));
         rows.into_iter().all(|row| row.value.write(self) == row.value.write(other))
     }
 
-    /// Drops what the link promised of the trace: another configuration has another.
+    /// Clears the fingerprint, which no longer applies once the configuration changes.
     fn forget_trace(&mut self) {
         *self.trace_mut() = None;
     }
 }
 
-/// The key of the fingerprint.
+/// The query key of the fingerprint.
 const TRACE: &str = "trace";
 
-/// How many of the rows can be locked.
+/// Counts the lockable settings.
 pub const fn n_lockable<C>(settings: &[Setting<C>]) -> usize {
     let (mut n, mut at) = (0, 0);
     while at < settings.len() {
@@ -192,8 +192,8 @@ pub const fn n_lockable<C>(settings: &[Setting<C>]) -> usize {
     n
 }
 
-/// The keys that can be locked, with their labels. Made by the compiler, so that a page that lists the settings of all
-/// labs holds their names and not their code.
+/// Returns the lockable keys with their labels. Evaluated at compile time, so that a page listing every lab's settings
+/// links in only their names, not their code.
 pub const fn lockable<C, const N: usize>(settings: &[Setting<C>]) -> [Knob; N] {
     let mut knobs = [("", ""); N];
     let (mut n, mut at) = (0, 0);
@@ -207,15 +207,15 @@ pub const fn lockable<C, const N: usize>(settings: &[Setting<C>]) -> [Knob; N] {
     knobs
 }
 
-// --- Kinds of values
+// --- Value kinds
 
-/// Where a value stands in a configuration.
+/// A getter and setter for one field of a configuration.
 pub struct Place<C, T> {
     pub get: fn(&C) -> T,
     pub set: fn(&mut C, T),
 }
 
-/// The place of a field, in the table of the configuration's own settings: `place!(network.loss)`.
+/// Creates a [`Lens`] for a field of `Self`, for use in a settings table: `lens!(network.loss)`.
 macro_rules! place {
     ($($field:tt)+) => {
         $crate::lab_kit::setting::Place {
@@ -227,7 +227,7 @@ macro_rules! place {
 
 pub(crate) use place;
 
-/// Where a [`Config`] has the fingerprint that a link promised: `keeps_trace!(script.trace);`.
+/// Implements the fingerprint accessors of [`Config`] for a field: `fingerprint_field!(script.trace);`.
 macro_rules! keeps_trace {
     ($($field:tt)+) => {
         fn trace(&self) -> &Option<String> {
@@ -242,11 +242,11 @@ macro_rules! keeps_trace {
 
 pub(crate) use keeps_trace;
 
-/// A whole number with a slider.
+/// A small integer with a slider.
 pub struct Count<C> {
     pub place: Place<C, u8>,
     pub min: u8,
-    /// The greatest number that the rest of the configuration allows.
+    /// The maximum, which may depend on other settings.
     pub max: fn(&C) -> u8,
 }
 
@@ -266,12 +266,12 @@ impl<C> Value<C> for Count<C> {
     }
 }
 
-/// A whole number that may be large. `T` is its type in the configuration, which must have room for `max`.
+/// An integer that may be large. `T` is its type in the configuration and must be able to hold `max`.
 pub struct Whole<C, T> {
     pub place: Place<C, T>,
     pub min: u32,
     pub max: u32,
-    /// The numbers of its slider, in rising order; without any it is a field for text.
+    /// The slider's stops in ascending order. If empty, the control is a text field.
     pub stops: &'static [u32],
 }
 
@@ -293,7 +293,7 @@ impl<C, T: Copy + Into<u32> + TryFrom<u32>> Value<C> for Whole<C, T> {
     }
 }
 
-/// One of a few, each with its word in links and its name on the page.
+/// One of a few options, each with a URL value and a label.
 pub struct Choice<C, T: 'static> {
     pub place: Place<C, T>,
     pub choices: Choices<T>,
@@ -315,14 +315,14 @@ impl<C, T: Copy + PartialEq> Value<C> for Choice<C, T> {
     }
 }
 
-/// On or off, as a box to tick.
+/// A boolean with a checkbox.
 pub struct Switch<C> {
     pub place: Place<C, bool>,
-    /// Whether the box is ticked where the setting is off.
+    /// Whether the box is checked when the setting is off.
     pub is_inverted: bool,
 }
 
-/// Off and on, as links say it.
+/// The URL values of a boolean.
 pub const OFF_ON: Choices<bool> = &[("off", false), ("on", true)];
 
 impl<C> Value<C> for Switch<C> {
@@ -340,7 +340,7 @@ impl<C> Value<C> for Switch<C> {
     }
 }
 
-/// A value in some notation, with a field for its text.
+/// A value with a custom parser and formatter.
 pub struct Text<C, T> {
     pub place: Place<C, T>,
     pub parse: fn(&str) -> Result<T, String>,
@@ -348,7 +348,7 @@ pub struct Text<C, T> {
     pub control: Control,
 }
 
-/// The field of most texts.
+/// The default text field.
 pub const FIELD: Control = Control::Text { chars_max: 30 };
 
 impl<C, T> Value<C> for Text<C, T> {
@@ -366,7 +366,7 @@ impl<C, T> Value<C> for Text<C, T> {
     }
 }
 
-/// A duration between two limits, written as it is typed: `1h30m`, `50ms`.
+/// A bounded duration, written like `1h30m` or `50ms`.
 pub struct Span<C> {
     pub place: Place<C, Tick>,
     pub min: Tick,
@@ -388,7 +388,7 @@ impl<C> Value<C> for Span<C> {
     }
 }
 
-/// A share in percent.
+/// A percentage.
 pub struct Percent<C> {
     pub place: Place<C, Decimal>,
 }
@@ -408,7 +408,7 @@ impl<C> Value<C> for Percent<C> {
     }
 }
 
-/// What all draws of a run depend on.
+/// The RNG seed of a run.
 pub struct Seed<C> {
     pub place: Place<C, u64>,
 }

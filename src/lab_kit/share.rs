@@ -1,8 +1,8 @@
-//! Taking a run along: its link, its result as text, its pictures, a sheet of paper; and what a link said that is
-//! otherwise now.
+//! The share panel: copy the permalink or the result, save an image, print or embed. Also the notice that a permalink's
+//! run differs in this version.
 //!
-//! Pictures and paper are made by scripts that `static/boot.js` fetches when one of their buttons is pressed: they read
-//! the page, and ask the other two buttons for link and result.
+//! Images and printouts are produced by scripts that `static/boot.js` loads on the first click. They read the DOM, and
+//! get the URL and the result by sending synthetic clicks to the two copy buttons.
 
 use std::rc::Rc;
 
@@ -16,7 +16,7 @@ use crate::platform::route::Route;
 use crate::ui::notice::notice;
 use crate::ui::presenter_link::{self, going, present_button};
 
-/// What all of it is called.
+/// The panel's title.
 pub const TAKE: &str = "Share";
 pub const COPY_RESULT: &str = "Copy the result";
 pub const COPY_LINK: &str = "Copy the link";
@@ -27,14 +27,16 @@ const COPIED_RESULT: &str = "Result copied";
 const COPIED_LINK: &str = "Link copied";
 const NOT_COPIED: &str = "The browser did not allow copying. Copy the text here:";
 
-/// What a press of a button counts as if a script asks for the text: it is told, and not copied.
+/// `detail` of a synthetic click from a script. The text is then sent to the script instead of the clipboard.
 const ASKED: i32 = -1;
 
-/// What was said last about copying, and the text itself if the browser refused to take it.
+/// The latest copy status message, and the text itself if the browser refused clipboard access.
 pub type Copied = (String, String);
 
-/// Buttons that copy the link of a lab's page, whose query holds the fingerprint of what it shows, and the result as
-/// text. Both are made when they are asked for: a fingerprint may read whole traces.
+/// Renders the share buttons.
+///
+/// `query` returns the permalink's query string, including the run's fingerprint, and `report` the result as text. Both
+/// are called only on demand, because a fingerprint may hash whole traces.
 pub fn take(
     lab: &'static str,
     query: impl Fn() -> String + 'static,
@@ -83,7 +85,8 @@ pub fn take(
     }
 }
 
-/// Says so where a link's run is another one here, or its version; `now` is asked only where the link names a trace.
+/// Renders a notice if the fingerprint or version in the URL differs from the current run's. `actual` is called only if
+/// the URL has a fingerprint.
 pub fn trace_note(then: Option<&str>, now: impl FnOnce() -> String) -> Html {
     match then.and_then(|then| permalink::difference(then, &now())) {
         Some((title, text)) => notice(title, html! { <p>{ text }</p> }),

@@ -1,11 +1,12 @@
-//! A lab's story: what its page opens with.
+//! Stories: the guided sequence of steps that a lab opens with.
 //!
-//! A step is a sentence, a run and the button that leads on. Where the next step moves a setting, the button names it
-//! and the setting is marked. A step may also ask what the next run will show: its choices lead on, and the run
-//! answers.
+//! Authors write each step as a caption and a query string in `content/<topic>/stories.toml`. If the next step changes
+//! a setting, the "next" button names it and its control is highlighted. A step may also ask the user to predict the
+//! next run: choosing an answer advances, and the run shows the result.
 //!
-//! A step is the lab's own configuration. So a setting that the reader moves leads to the step that tells of it, and
-//! any other change leaves the story and is played to its end. Nothing else is lost: one press leads back.
+//! A step is just a lab configuration. So changing a setting by hand jumps to the step that matches. Any other change
+//! leaves the story and plays the new run to its end, and one button leads back. A URL with a non-empty query opens
+//! that configuration instead of the story.
 
 use std::rc::Rc;
 
@@ -28,7 +29,7 @@ use crate::ui::widgets::{changing, nothing};
 use crate::viz::playback::{Part, Playhead};
 
 const AGAIN: &str = "Again";
-/// The button for who does not want to guess.
+/// The button for skipping a prediction.
 const SHOW: &str = "Just show me";
 const GUESSED: &str = "Your guess:";
 const RIGHT: &str = "✓ Right:";
@@ -37,30 +38,30 @@ const OWN_RUN: &str = "This run is your own. The story waits.";
 const RETURN: &str = "Back to the story";
 const BEGIN: &str = "Start with the story";
 
-/// How long a sentence takes to read, in milliseconds: to find it, and each of its words. Many readers have another
-/// first language.
+/// Estimated reading time of a caption, in milliseconds: a fixed cost plus a cost per word. Generous, because many
+/// students are not native speakers.
 const FIND_MS: u64 = 1_500;
 const WORD_MS: u64 = 300;
 
-/// The story of a lab, and how far its reader is.
+/// A lab's story and the user's position in it.
 pub struct Story<C: Config> {
     steps: Rc<Vec<(C, &'static Step)>>,
     place: UseStateHandle<Place>,
-    /// The step that the page shows, unless its reader has left the story.
+    /// The current step, or `None` if the user has left the story.
     at: Option<usize>,
-    /// How a lecture hall has voted.
+    /// The audience's votes in presenter mode.
     votes: UseStateHandle<Votes>,
     site: Site,
 }
 
-/// How far a reader is.
+/// The user's position in a story.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 struct Place {
-    /// The step that was opened last; none where the page was opened by a link to something else.
+    /// The last step opened. `None` if the page was opened with a query that matches no step.
     reached: Option<usize>,
-    /// The choice that led here, from the question before.
+    /// The choice made in the preceding question.
     guess: Option<usize>,
-    /// How often a step was opened: the same one is played again.
+    /// Counts openings, so that reopening the same step replays it.
     n_opened: u32,
 }
 
@@ -82,12 +83,12 @@ impl<C: Config> Clone for Story<C> {
     }
 }
 
-/// The story of the lab on this page. A lecture hall may be told a question of the lab instead.
+/// Creates the story for the lab on this page. In presenter mode, a preset's question may take its place.
 #[hook]
 pub fn use_story<C: Config>(session: &Session<C>) -> Story<C> {
     let site = use_site();
     let asked = content::presets_of(C::LAB).iter().find(|preset| Some(preset.id) == session.shown.as_deref());
-    // A frame shows what its host asks for.
+    // An embed shows the story only if its host asked for nothing specific.
     let is_told =
         *use_memo(site.n_moves, |_| !embed::is_on() || embed::tells_story() && site.location.query.is_empty());
     let steps = use_memo((asked.map(|preset| preset.id), is_told), |_| {
@@ -95,7 +96,7 @@ pub fn use_story<C: Config>(session: &Session<C>) -> Story<C> {
         let story_steps = asked.map_or_else(story, content::asked);
         let run = |step: &Step| {
             let run = C::from_query(&query::from_readable(step.scenario)).0;
-            // A question of its own is asked before anything has happened.
+            // A preset's question is asked before the run starts.
             if asked.is_some() && step.is_question() { from_start(run) } else { run }
         };
         story_steps.iter().map(|step| (run(step), step)).collect::<Vec<_>>()
@@ -103,7 +104,7 @@ pub fn use_story<C: Config>(session: &Session<C>) -> Story<C> {
     let place = use_state(|| {
         let nth = presenter::nth_step(session.shown.as_ref());
         let nth = nth.filter(|nth| steps.get(*nth).is_some_and(|(run, _)| session.config.is_same_run(run, "")));
-        // Whoever opens a question sees it before its answer.
+        // A preset opens on its question, not its answer.
         let nth = nth.or(asked.map(|_| 0));
         Place { reached: nth.or_else(|| shown(&steps, None, &session.config)), ..Place::default() }
     });
@@ -111,12 +112,12 @@ pub fn use_story<C: Config>(session: &Session<C>) -> Story<C> {
     use_asked(session, asked.map(|preset| preset.id), &steps, &place, &votes);
     let at = shown(&steps, place.reached, &session.config);
     let story = Story { steps, place, at, votes, site };
-    // The fields of this rendering come after it.
+    // The controls render later in this pass and read it.
     session.marked.set(story.marked());
     story
 }
 
-/// Begins with the question that a hall is asked, before anything of its run is seen.
+/// In presenter mode, opens a preset at its question, before any of its run is visible.
 #[hook]
 fn use_asked<C: Config>(
     session: &Session<C>,
@@ -140,9 +141,11 @@ fn use_asked<C: Config>(
     });
 }
 
-/// Plays the run of each step as it is opened or reached by a setting, and on to its end what leaves the story. Gives
-/// the playhead as it stands then: were it moved after the rendering, the end of the run and its answer would be drawn
-/// first, and seen on a slow device.
+/// Autoplays a step's run when the step is opened or matched by a setting. A change that leaves the story plays to the
+/// end.
+///
+/// Returns the updated playhead. Moving it in an effect would first render the end of the run, and a slow device would
+/// flash the answer.
 #[hook]
 pub fn use_played<C: Config>(story: &Story<C>, session: &Session<C>, playhead: Playhead) -> Playhead {
     let step = story.at.map(|at| story.steps[at].1);
@@ -161,29 +164,29 @@ pub fn use_played<C: Config>(story: &Story<C>, session: &Session<C>, playhead: P
     }
 }
 
-/// What has a step played anew when it changes.
+/// The state whose change restarts a step's playback.
 #[derive(Default, PartialEq)]
 struct Opening {
     at: Option<usize>,
-    /// Of the setting that the step is about.
+    /// The value of the setting that the step changes.
     value: Option<String>,
     n_opened: u32,
 }
 
-/// What a step plays. It lasts as long as its sentence takes to read.
+/// Returns the segment that a step plays. It lasts as long as the caption takes to read.
 fn part_of(step: &Step) -> Part {
     let n_words = step.say.split_whitespace().count() as u64;
     Part { from: Some(step.from), until: end_of(step), lasts_ms: Some(FIND_MS + n_words * WORD_MS) }
 }
 
-/// Where the playing of a step ends; none for the end of its run.
+/// Returns the time at which a step's playback stops, or `None` for the end of the run.
 fn end_of(step: &Step) -> Option<Tick> {
     let at = step.scenario.split('&').find_map(|pair| pair.strip_prefix("at="))?;
     parse_span(at, Tick::ZERO, Tick(u64::MAX)).ok()
 }
 
-/// The step whose run this is. If several have it, it is the one that was reached last, or else the nearest before it.
-/// A question has the run of the step before, so it is shown to whoever has reached it.
+/// Finds the step that matches `config`. If several do, prefers the last one opened, then the nearest before it. A
+/// question shares the previous step's run, so it matches only if it was opened explicitly.
 fn shown<C: Config>(steps: &[(C, &'static Step)], reached: Option<usize>, config: &C) -> Option<usize> {
     let last = reached.unwrap_or_default();
     let order = || (0..steps.len()).take(last + 1).rev().chain(last + 1..steps.len());
@@ -196,26 +199,26 @@ fn shown<C: Config>(steps: &[(C, &'static Step)], reached: Option<usize>, config
     order().filter(is_told).find(has_run).or_else(|| order().filter(is_told).find(holds))
 }
 
-/// The values of the settings with these keys.
+/// Returns the values of the settings with these space-separated keys.
 fn value_of<C: Config>(config: &C, keys: &str) -> String {
     let rows = C::SETTINGS.iter().filter(|row| keys.split(' ').any(|key| key == row.key));
     rows.map(|row| row.value.write(config)).collect::<Vec<_>>().join(" ")
 }
 
 impl<C: Config> Story<C> {
-    /// The settings that the present step has moved, and that the next one will.
+    /// Returns the keys of the settings that the current and the next step change.
     fn marked(&self) -> [&'static str; 2] {
         let control = |at: usize| self.steps.get(at).map_or("", |(_, step)| step.control);
         self.at.map_or_else(Default::default, |at| [control(at), control(at + 1)])
     }
 
-    /// Whether the page shows one of its steps.
+    /// Returns whether the page shows one of the story's steps.
     pub fn is_told(&self) -> bool {
         self.at.is_some()
     }
 
-    /// The step with its sentence and its buttons. `playhead` moves the lab's picture, if anything does; `on_end` hears
-    /// that the reader wants to go on alone.
+    /// Renders the current step's caption and buttons. `playhead` drives the visualisation, if it is animated. `on_end`
+    /// is called when the user finishes the story.
     pub fn view(&self, session: &Session<C>, playhead: Option<&Playhead>, on_end: Callback<()>) -> Html {
         if session.shown.is_some() {
             return html! { <presenter::Screen telling={self.telling(session, playhead, on_end)} /> };
@@ -243,7 +246,7 @@ impl<C: Config> Story<C> {
         self.place.set(self.place.open(to, guess));
     }
 
-    /// Shows the hall what the page shows: the step, or the reader's own run.
+    /// Returns a callback that enters presenter mode on the current step or the user's own run.
     fn on_present(&self) -> Callback<MouseEvent> {
         let (site, at) = (self.site.clone(), self.at);
         Callback::from(move |_: MouseEvent| {
@@ -260,19 +263,19 @@ impl<C: Config> Story<C> {
         let is_asked = session.shown.as_deref().is_some_and(is_asked);
         let is_step = presenter::nth_step(session.shown.as_ref()).is_some()
             || session.shown.as_deref() == Some(presenter_link::ON);
-        // A challenge, or a question of the lecturer's own, is no step, whatever run it is about.
+        // A challenge or a custom question is not a step, even if its run matches one.
         let at = self.at.filter(|_| is_asked || is_step);
         let on_go = {
             let (session, story) = (session.clone(), self.clone());
             Callback::from(move |to: usize| {
                 story.go(&session, to, None);
-                // A question of the lab has a name in the link, and a step its number.
+                // The URL identifies a preset by id and a story step by number.
                 if !is_asked {
                     presenter_link::show(&story.site, Some(&(to + 1).to_string()));
                 }
             })
         };
-        // Elsewhere the story ends below the picture, which a hall does not see.
+        // Without live mode the story ends in the tabs, which presenter mode hides.
         let goes_on = C::SETTINGS.iter().any(|row| row.key == "live");
         Telling {
             lab: C::LAB,
@@ -291,20 +294,20 @@ impl<C: Config> Story<C> {
     }
 }
 
-/// The story as it is shown, whatever the lab.
+/// The lab-independent data needed to render a story.
 struct Told {
     steps: Vec<&'static Step>,
     place: Place,
-    /// The step that is shown; none for who has left the story.
+    /// The current step, or `None` if the user has left the story.
     at: Option<usize>,
     has_marks: bool,
-    /// Opens a step, with the choice that led there.
+    /// Opens a step, with the choice that led to it.
     on_go: Callback<(usize, Option<usize>)>,
     on_present: Callback<MouseEvent>,
 }
 
-/// The buttons below a sentence. The first one is the same element in every step, so it keeps the focus: people who go
-/// by keyboard are led on, and the keys of a question work at once.
+/// The buttons below a caption. The first is the same DOM element in every step, so it keeps the focus: keyboard users
+/// can step through, and a question's shortcuts work at once.
 struct Moves {
     class: &'static str,
     name: &'static str,
@@ -336,7 +339,7 @@ impl Told {
         }
     }
 
-    /// What a button does that leads to a step.
+    /// Returns a click handler that opens a step.
     fn to(&self, step: usize) -> Callback<MouseEvent> {
         self.on_go.reform(move |_| (step, None))
     }
@@ -373,7 +376,7 @@ impl Told {
         self.section(prompt, choices, Moves { class: "show", name: SHOW, on_lead: self.to(at + 1), again: None })
     }
 
-    /// The numbers of the steps, what is said, what can be chosen, and where one can go.
+    /// Renders the step numbers, caption, choices and buttons.
     fn section(&self, narration: Html, choices: Html, moves: Moves) -> Html {
         let number = |nth: usize| {
             let onclick = self.to(nth);
@@ -411,7 +414,7 @@ impl Told {
         }
     }
 
-    /// The longest text of all steps. Its room is kept, so that nothing moves when another one is shown.
+    /// Returns the longest text of any step. Its space is reserved to avoid layout shift.
     fn longest(&self) -> String {
         let texts = self.steps.iter().enumerate().map(|(at, step)| {
             let asked = at.checked_sub(1).map(|before| &self.steps[before].choices);
@@ -423,12 +426,12 @@ impl Told {
     }
 }
 
-/// The order in which a question's choices are shown.
+/// Returns the display order of a question's choices.
 fn order_of(question: &Step) -> Vec<usize> {
     shuffled(question.choices.len(), question.say)
 }
 
-/// What a reader guessed; the run says whether it is right.
+/// Renders the user's prediction, marked right or wrong once the run has finished.
 fn guessed(is_right: bool, is_over: bool, text: &'static str) -> Html {
     let (class, sign) = match (is_over, is_right) {
         (false, _) => ("guess", GUESSED),

@@ -1,7 +1,8 @@
-//! What a lab offers below its picture, one thing at a time: a row of names, and what stands behind the open one.
+//! The tabs below a lab's visualisation. Each lab declares its own in a table, and at most one is open.
 //!
-//! The others stay in the page, out of sight: scripts that make a sheet of paper, and hosts that ask for the result of
-//! a frame, read them there. They follow a change once the page is calm, so no slider waits for them.
+//! The open tab re-renders on every change. Closed tabs re-render only when the page is idle, so that they never slow
+//! down a slider. They stay in the DOM, hidden, because the print script and embed hosts that ask for the result read
+//! them there.
 
 use std::rc::Rc;
 
@@ -16,21 +17,21 @@ use crate::ui::lazy::View;
 use crate::ui::memo::{Late, Still};
 use crate::ui::widgets::once_running;
 
-/// The drawer with the questions, in every lab.
+/// Id of the predictions tab, which every lab has.
 pub const PREDICTIONS_DRAWER: &str = "drawer-predict";
-/// The drawer with the challenges, in nearly every lab.
+/// Id of the challenges tab, which most labs have.
 pub const CHALLENGES_DRAWER: &str = "drawer-challenges";
-/// The drawer with what is chosen less often.
+/// Id of the tab with the less common settings.
 pub const SETTINGS_DRAWER: &str = "drawer-settings";
 
-/// What a lab offers, made from a visit `V`. The questions stand before its drawers, and what can be shared behind.
+/// A lab's tabs, rendered from props `V`. The predictions tab is added before them and the share tab after.
 pub struct Panels<V: 'static> {
     pub drawers: &'static [Drawer<V>],
-    /// The run in sentences, to be copied.
+    /// Describes the run as text, for copying.
     pub report: fn(&V) -> String,
 }
 
-/// A row of [`Panels`].
+/// One tab in a [`TabSet`].
 pub struct Drawer<V> {
     id: &'static str,
     name: &'static str,
@@ -38,22 +39,23 @@ pub struct Drawer<V> {
     is_moving: bool,
 }
 
-/// A drawer that depends on the settings and the run. Its id is unique on the page.
+/// Creates a tab that depends only on the settings and the run, and is memoised on them. `id` must be unique on the
+/// page.
 pub const fn drawer<V>(id: &'static str, name: &'static str, view: View<V>) -> Drawer<V> {
     Drawer { id, name, view, is_moving: false }
 }
 
-/// The drawer with the challenges.
+/// Creates the challenges tab.
 pub const fn challenges_drawer<V>(view: View<V>) -> Drawer<V> {
     drawer(CHALLENGES_DRAWER, CHALLENGES, view)
 }
 
-/// A drawer that depends on more, such as the playhead or work that goes on.
+/// Creates a tab that is not memoised, because it also depends on the playhead or a running job.
 pub const fn moving_drawer<V>(id: &'static str, name: &'static str, view: View<V>) -> Drawer<V> {
     Drawer { id, name, view, is_moving: true }
 }
 
-/// A drawer with what stands in it.
+/// A tab with its rendered content.
 pub struct Filled {
     pub id: &'static str,
     name: &'static str,
@@ -61,14 +63,14 @@ pub struct Filled {
 }
 
 impl Frame {
-    /// All drawers. `stamp` names the settings and the run, and `link` makes the query that shows them again.
+    /// Renders all tabs. `memo_key` identifies the settings and the run, and `permalink` computes their query string.
     pub fn drawers<V: Clone>(&self, visit: &V, panels: &Panels<V>, stamp: &str, link: fn(&V) -> String) -> Html {
         let (visit, report) = (Rc::new(visit.clone()), panels.report);
         let (own, linked) = (self.fill(&visit, panels.drawers, stamp), visit.clone());
         self.offer(own, Box::new(move || link(&linked)), Box::new(move || report(&visit)))
     }
 
-    /// What stands in these drawers.
+    /// Renders the content of each tab.
     pub fn fill<V: 'static>(&self, visit: &Rc<V>, drawers: &[Drawer<V>], stamp: &str) -> Vec<Filled> {
         let filled = |&Drawer { id, name, view, is_moving }: &Drawer<V>| {
             let visit = visit.clone();
@@ -85,7 +87,7 @@ impl Frame {
         html! { <Still {stamp} {view} {late} /> }
     }
 
-    /// The row of names with what stands behind them.
+    /// Renders the tab bar and the tab panels.
     pub fn offer(&self, own: Vec<Filled>, link: Box<dyn Fn() -> String>, report: Box<dyn Fn() -> String>) -> Html {
         let (lab, on_run, waiting) = (self.lab, self.on_run.clone(), self.waiting.clone());
         let questions = once_running(|| html! { <Predictions {lab} {on_run} {waiting} /> });

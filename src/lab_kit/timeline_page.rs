@@ -1,5 +1,5 @@
-//! What labs put into the frame whose run plays without a cluster: the picture with its timeline, and a few settings
-//! beside it.
+//! Page host for labs that play back a run without a cluster view: the visualisation, its timeline, and a few settings
+//! in the sidebar.
 
 use std::rc::Rc;
 
@@ -23,7 +23,7 @@ use crate::viz::playback::{Playhead, use_playhead};
 const STAGE: &str = "The run";
 const KEYS: &str = "The run. Space plays and pauses, the arrow keys go on and back.";
 const RESET: &str = "Start over";
-/// What stands beside the picture, and the drawer with all other settings.
+/// Label of the sidebar and of the settings tab.
 pub const SETTINGS: &str = "Settings";
 pub const RESULTS: &str = "Results";
 pub const LOG: &str = "Log";
@@ -31,39 +31,40 @@ pub const LOG: &str = "Log";
 /// How many events are listed: some things happen again and again for as long as the run goes on.
 const EVENTS_MAX: usize = 100;
 
-/// What a lab says of its page.
+/// A lab's static description of its page.
 pub struct Plan<C: 'static> {
     /// Names the lab for the style sheets.
     pub class: &'static str,
-    /// Where the playhead stands at first.
+    /// The playhead's initial position.
     pub at: Place<C, Tick>,
-    /// The keys of the settings beside the picture.
+    /// The keys of the settings in the sidebar.
     pub chosen: &'static [&'static str],
-    /// The drawer that the story leads to.
+    /// The tab that opens when the story ends.
     pub on_end: &'static str,
 }
 
-/// The stage of such a lab.
+/// The page host's state.
 #[derive(Clone)]
 pub struct FilmStage {
     pub frame: Frame,
     pub playhead: Playhead,
     film: Rc<Film>,
     story: Html,
-    /// Names the settings and the run: what shows nothing else stays as it is while the run plays.
+    /// Identifies the settings and the run, so that views which depend on nothing else skip re-rendering during
+    /// playback.
     stamp: Rc<str>,
     /// Makes the query of a link to this moment of the run.
     link: Rc<dyn Fn() -> String>,
 }
 
-/// What the page shows of a run.
+/// The rendered parts of a run.
 pub struct FilmParts {
     pub picture: Html,
-    /// How far the run is, where working it out takes long.
+    /// A progress bar, for slow runs.
     pub work: Html,
     /// Whether it is the run of the present settings.
     pub is_settled: bool,
-    /// What the run promised, and from when on one can know.
+    /// The run's guarantees, hidden until `is_checked`.
     pub promises: Html,
     pub is_judged: bool,
     pub drawers: Html,
@@ -123,7 +124,7 @@ impl FilmStage {
         }
     }
 
-    /// What happened; a press leads the playhead there.
+    /// Renders the event log. Clicking an event moves the playhead to it.
     pub fn log(&self, time: fn(Tick) -> String) -> Html {
         let recording = self.film.recording();
         let lines = (0..self.film.n_lines().min(EVENTS_MAX)).filter_map(|nth| self.film.line(nth)).enumerate();
@@ -141,7 +142,7 @@ impl FilmStage {
     }
 }
 
-/// What the promises and the drawers are made from: the stage, and the run `R`, as the lab knows it.
+/// Props of the lazily loaded guarantees and tabs: the page host and the lab's run `R`.
 #[derive(Clone)]
 pub struct FilmVisit<R> {
     pub run: R,
@@ -149,13 +150,13 @@ pub struct FilmVisit<R> {
 }
 
 impl<R: Clone + 'static> FilmVisit<R> {
-    /// A part that depends on the run and not on the playhead.
+    /// Memoises a view that depends on the run but not on the playhead.
     pub fn still(&self, view: View<Self>) -> Html {
         let of = self.clone();
         html! { <Still stamp={self.stage.stamp.clone()} view={Callback::from(move |()| view(&of))} /> }
     }
 
-    /// All drawers.
+    /// Renders all tabs.
     pub fn drawers(&self, panels: &Panels<Self>) -> Html {
         self.stage.frame.drawers(self, panels, &self.stage.stamp, |of| (of.stage.link)())
     }

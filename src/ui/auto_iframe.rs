@@ -1,4 +1,4 @@
-//! A page of this site in a frame that is as high as what it shows.
+//! An iframe for a page of this site that resizes to fit its content.
 
 use gloo::events::EventListener;
 use js_sys::{Object, Reflect};
@@ -6,9 +6,9 @@ use wasm_bindgen::JsValue;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The version of the messages.
+/// Version of the `postMessage` protocol.
 pub const VERSION: f64 = 1.0;
-/// What a frame may ask for, in pixels.
+/// Limits on the height that an iframe may request, in pixels.
 const HEIGHT_MIN: f64 = 200.0;
 const HEIGHT_MAX: f64 = 2_000.0;
 
@@ -16,11 +16,11 @@ const HEIGHT_MAX: f64 = 2_000.0;
 pub struct PageFrameProps {
     pub src: String,
     pub title: String,
-    /// The least height, in pixels.
+    /// Minimum height in pixels.
     pub least: u32,
 }
 
-/// The frame.
+/// An iframe that follows the `height` messages of its page.
 #[component]
 pub fn PageFrame(props: &PageFrameProps) -> Html {
     let frame = use_node_ref();
@@ -45,12 +45,12 @@ pub fn PageFrame(props: &PageFrameProps) -> Html {
     html! { <iframe ref={frame} {src} {title} width="100%" {height} allow="clipboard-write"></iframe> }
 }
 
-/// A field of a value from elsewhere.
+/// Reads a property of an untrusted JavaScript value.
 pub fn get(of: &JsValue, key: &str) -> Option<JsValue> {
     Reflect::get(of, &JsValue::from_str(key)).ok()
 }
 
-/// What this frame says, if the message is one of its own: its kind, and all of it.
+/// Returns the type and data of a message event, if it comes from this iframe and uses our protocol version.
 pub fn message_of(event: &Event, frame: &Element) -> Option<(String, JsValue)> {
     let target = get(frame.as_ref(), "contentWindow").filter(JsValue::is_object)?;
     let data = get(event.as_ref(), "data").filter(JsValue::is_object)?;
@@ -60,10 +60,10 @@ pub fn message_of(event: &Event, frame: &Element) -> Option<(String, JsValue)> {
     Some((get(&data, "type")?.as_string()?, data))
 }
 
-/// Makes the frame as high as its page says, within limits and not below `least` pixels.
+/// Sets the iframe's height from a `height` message, clamped to the limits and at least `min_height` pixels.
 pub fn resize(frame: &Element, data: &JsValue, least: f64) {
     let height = get(data, "height").and_then(|height| height.as_f64()).unwrap_or(least);
     let height = height.max(least).clamp(HEIGHT_MIN, HEIGHT_MAX) as u32;
-    // Fails for names that no attribute can have, and this one can.
+    // Fails only for an invalid attribute name.
     let _ = frame.set_attribute("height", &height.to_string());
 }

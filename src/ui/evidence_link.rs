@@ -1,4 +1,4 @@
-//! Links to labs at the state that proves a statement.
+//! Links to the lab run that is the evidence for a statement.
 
 use yew::prelude::*;
 
@@ -7,12 +7,12 @@ use crate::platform::navigation::Link;
 use crate::platform::query;
 use crate::platform::route::Route;
 
-/// Opens the lab at the state that proves a statement.
+/// Renders a "See it in the lab" link to the evidence.
 pub fn evidence_link(evidence: Option<&Evidence>) -> Html {
     run_link(evidence, "See it in the lab")
 }
 
-/// Opens the lab at a state.
+/// Renders a link to a lab run with the given text.
 pub fn run_link(evidence: Option<&Evidence>, text: &'static str) -> Html {
     let run = evidence.and_then(|evidence| Some((evidence, content::lab(&evidence.lab)?)));
     match run {

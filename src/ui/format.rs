@@ -1,10 +1,10 @@
-//! Numbers as they are shown. Whole-number arithmetic: the standard float printing alone would be a tenth of the
-//! program.
+//! Number formatting. It uses integer arithmetic, because the standard library's float formatting would be a tenth of
+//! the wasm bundle.
 
-/// A number from 0 to some 10¹⁵ with so many decimals, at most 6.
+/// Formats a number from 0 to about 10¹⁵ with up to 6 decimals.
 pub fn fixed(number: f64, decimals: u32) -> String {
     let unit = 10_u64.pow(decimals.min(6));
-    // Rounds to the nearest; a cast of what is out of range saturates.
+    // Rounds to nearest. The cast saturates if the value is out of range.
     let scaled = (number * unit as f64 + 0.5) as u64;
     match decimals {
         0 => scaled.to_string(),
@@ -12,13 +12,13 @@ pub fn fixed(number: f64, decimals: u32) -> String {
     }
 }
 
-/// The number that [`fixed`] writes.
+/// Rounds exactly as [`fixed`] does.
 pub fn rounded(number: f64, decimals: u32) -> f64 {
     let unit = 10_u64.pow(decimals.min(6)) as f64;
     ((number * unit + 0.5) as u64) as f64 / unit
 }
 
-/// A whole number with its thousands set apart: `1,000,000`.
+/// Formats an integer with thousands separators: `1,000,000`.
 pub fn grouped(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();
@@ -31,12 +31,12 @@ pub fn grouped(number: u64) -> String {
     text
 }
 
-/// A number with its noun: `1 card`, `2 cards`.
+/// Formats a count with its noun: `1 card`, `2 cards`.
 pub fn counted(n: usize, noun: &str) -> String {
     format!("{n} {noun}{}", if n == 1 { "" } else { "s" })
 }
 
-/// A number above 0 with four significant digits, zeros at the end left out: `0.001999`, `2.5 × 10^-9`.
+/// Formats a positive number to four significant digits, without trailing zeros: `0.001999`, `2.5 × 10^-9`.
 pub fn significant(number: f64) -> String {
     if number <= 0.0 {
         return "0".to_owned();

@@ -1,5 +1,5 @@
-//! A number within a sentence. What cannot be used is explained below it; the last good number stays in force, and
-//! comes back when the blank is left.
+//! An integer input within a sentence. Invalid input is explained below it; the last valid number stays in effect, and
+//! is restored on blur.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -8,19 +8,19 @@ use super::format::grouped;
 
 #[derive(Properties, PartialEq)]
 pub struct BlankProps {
-    /// What the number is, for those who do not see the sentence.
+    /// Accessible name.
     pub name: &'static str,
-    /// The setting that it is, if a teacher can lock it.
+    /// The setting's key, if an embedding page can lock it.
     #[prop_or_default]
     pub setting: Option<&'static str>,
-    /// The least and the greatest number.
+    /// Inclusive minimum and maximum.
     pub range: [u32; 2],
     pub number: u32,
-    /// Gets a number, and whether it continues a run of typing.
+    /// Receives a valid number, and whether it continues a burst of typing.
     pub on_give: Callback<(u32, bool)>,
 }
 
-/// The blank.
+/// An integer input within a sentence.
 #[component]
 pub fn Blank(props: &BlankProps) -> Html {
     let BlankProps { name, setting, range, number, on_give } = props;
@@ -51,10 +51,10 @@ pub fn Blank(props: &BlankProps) -> Html {
     }
 }
 
-/// The number in a text as people write it, with spaces or commas between thousands.
+/// Parses an integer that may have spaces or commas as thousands separators.
 ///
 /// # Errors
-/// What can be written.
+/// Returns a message that states the allowed range.
 pub fn read(text: &str, [min, max]: [u32; 2]) -> Result<u32, String> {
     let digits: String = text.chars().filter(|c| !matches!(c, ' ' | ',' | '\u{a0}' | '\u{202f}')).collect();
     let number = digits.parse().ok().filter(|number| (min..=max).contains(number));

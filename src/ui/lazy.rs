@@ -1,15 +1,16 @@
-//! What stands below a lab's picture: a part of the program of its own.
+//! Lazily loaded views: render functions that live in a separate wasm chunk.
 //!
-//! A lab's page starts with the picture and what is chosen most. Everything below it (diagrams, figures, texts,
-//! goals) is as much code again, so it is fetched once the picture plays and the browser has time for it.
+//! A lab's first chunk has only its visualisation, story and main controls. The rest (checks, server menus, and the
+//! tabs with their diagrams and goals) is as much code again. It is fetched once the story is playing and the browser
+//! is idle.
 //!
 //! ```text
-//! later! { static BELOW: Scene<QuorumConfig> = quorum_below::quorum_panels(below::panels); }
+//! lazy_view! { static LAZY_TABS: ReplayPage<QuorumConfig> = quorum_below::quorum_panels(tabs::render_tabs); }
 //! …
-//! let below = use_later(&BELOW);   and then   { below.of(&scene) }
+//! let tabs = use_lazy_idle(&LAZY_TABS);   and then   { tabs.render(&page) }
 //! ```
 //!
-//! Several functions can be in one part, as `quorum_below` is here.
+//! Several views can share a chunk, such as `quorum_below` here. In unsplit builds every view is available at once.
 
 #[cfg(feature = "split")]
 use std::sync::OnceLock;
@@ -24,21 +25,21 @@ use crate::platform::loader::{Fetching, Loading, use_fetching};
 #[cfg(not(feature = "split"))]
 use crate::ui::widgets::nothing;
 
-/// Draws a part of a page from what its lab shows.
+/// A render function for props `T`.
 pub type View<T> = fn(&T) -> Html;
 
-/// A part that comes later.
+/// A view whose code is lazy-loaded. Declared with `lazy_view!`.
 pub struct Later<T: 'static> {
     #[cfg(not(feature = "split"))]
     pub view: View<T>,
-    /// What draws it, once it has come.
+    /// The render function, once its chunk has loaded.
     #[cfg(feature = "split")]
     pub here: OnceLock<View<T>>,
     #[cfg(feature = "split")]
     pub fetch: fn() -> Fetching,
 }
 
-/// Puts a function into a part of the program: `part::name`, a name that the part has once.
+/// Declares a [`LazyView`] in a wasm chunk. In `chunk::name`, the name must be unique within the chunk.
 macro_rules! later {
     ($visible:vis static $later:ident: $shown:ty = $part:ident::$name:ident($view:path);) => {
         #[cfg(not(feature = "split"))]
@@ -57,7 +58,7 @@ macro_rules! later {
             fetch: || {
                 Box::pin(async {
                     let view = $name().await.map_err(|_| "a part of the program did not arrive")?;
-                    let _ = $later.here.set(view); // it may have come twice
+                    let _ = $later.here.set(view); // the chunk may have been fetched twice
                     Ok(())
                 })
             },
@@ -67,14 +68,14 @@ macro_rules! later {
 
 pub(crate) use later;
 
-/// What draws a part that stands in prerendered pages too.
+/// Returns the render function of a view that is also prerendered.
 #[cfg(not(feature = "split"))]
 #[hook]
 pub fn use_drawn<T: 'static>(later: &'static Later<T>) -> Option<View<T>> {
     Some(later.view)
 }
 
-/// What draws a part that stands in prerendered pages too, once it has been fetched.
+/// Fetches a view that is also prerendered, and returns its render function once it has loaded.
 #[cfg(feature = "split")]
 #[hook]
 pub fn use_drawn<T: 'static>(later: &'static Later<T>) -> Option<View<T>> {
@@ -82,7 +83,7 @@ pub fn use_drawn<T: 'static>(later: &'static Later<T>) -> Option<View<T>> {
     later.here.get().copied()
 }
 
-/// What there is of a part.
+/// Handle to a lazily loaded view.
 pub struct Coming<T: 'static> {
     view: Option<View<T>>,
     #[cfg(feature = "split")]
@@ -90,7 +91,7 @@ pub struct Coming<T: 'static> {
 }
 
 impl<T> Coming<T> {
-    /// The part. Until it is there nothing is drawn, or why it did not come.
+    /// Renders the view. Renders nothing while the chunk loads, and an error if loading failed.
     pub fn of(&self, shown: &T) -> Html {
         match self.view {
             Some(view) => view(shown),
@@ -101,7 +102,7 @@ impl<T> Coming<T> {
         }
     }
 
-    /// The same for a part that the reader waits for: until it is there, the page says so.
+    /// Like `render`, but shows a loading message, for views that the user is waiting for.
     pub fn awaited(&self, shown: &T) -> Html {
         #[cfg(feature = "split")]
         if self.view.is_none() {
@@ -111,25 +112,25 @@ impl<T> Coming<T> {
     }
 }
 
-/// Whether such parts are left out.
+/// Whether lazy views are omitted.
 #[cfg(not(feature = "split"))]
 static IS_LEFT_OUT: AtomicBool = AtomicBool::new(false);
 
-/// From now on pages are drawn as they are at first. In a prerendered page these parts would be of no use, and would go
-/// and come again when the program takes over.
+/// Omits lazy views from now on, as in a page's first render. In prerendered HTML they would be useless, and would
+/// vanish and reappear when the app mounts.
 #[cfg(not(any(feature = "split", target_arch = "wasm32")))]
 pub fn leave_out() {
     IS_LEFT_OUT.store(true, Ordering::Relaxed);
 }
 
-/// A part that is there at once.
+/// Unsplit build: the view is always available.
 #[cfg(not(feature = "split"))]
 #[hook]
 pub fn use_later<T: 'static>(later: &'static Later<T>) -> Coming<T> {
     Coming { view: (!IS_LEFT_OUT.load(Ordering::Relaxed)).then_some(later.view) }
 }
 
-/// Fetches a part once the rest of the page stands, and the browser has time for it.
+/// Fetches a view's chunk after the first render, once the browser is idle.
 #[cfg(feature = "split")]
 #[hook]
 pub fn use_later<T: 'static>(later: &'static Later<T>) -> Coming<T> {
@@ -146,14 +147,14 @@ fn once_idle(fetch: fn() -> Fetching) -> Fetching {
     })
 }
 
-/// A part that is there at once.
+/// Unsplit build: the view is always available.
 #[cfg(not(feature = "split"))]
 #[hook]
 pub fn use_wanted<T: 'static>(later: &'static Later<T>) -> Coming<T> {
     use_later(later)
 }
 
-/// Fetches a part that the reader has asked for, at once.
+/// Fetches a view's chunk immediately, for views that the user has asked for.
 #[cfg(feature = "split")]
 #[hook]
 pub fn use_wanted<T: 'static>(later: &'static Later<T>) -> Coming<T> {
@@ -161,21 +162,21 @@ pub fn use_wanted<T: 'static>(later: &'static Later<T>) -> Coming<T> {
     Coming { view: later.here.get().copied(), loading }
 }
 
-/// A part that is there at once.
+/// Unsplit build: the view is always available.
 #[cfg(not(feature = "split"))]
 #[hook]
 pub fn use_ahead<T: 'static>(later: &'static Later<T>, _is_needed: bool) -> Coming<T> {
     use_later(later)
 }
 
-/// Fetches a part once it is needed, or ahead of that when the page has stood for a moment and nobody saves data.
+/// Fetches a view's chunk when it is needed, and prefetches it after a short delay unless Save-Data is on.
 #[cfg(feature = "split")]
 #[hook]
 pub fn use_ahead<T: 'static>(later: &'static Later<T>, is_needed: bool) -> Coming<T> {
-    /// Until then the rest of the page arrives, and its story begins to play.
+    /// Gives the rest of the page time to load and its story time to start.
     const AHEAD_MS: u32 = 2_000;
     use_effect_with((), move |()| {
-        // If it does not come, it is asked for again when it is needed.
+        // A failed prefetch is retried when the view is needed.
         let fetch = move || yew::platform::spawn_local(async { drop((later.fetch)().await) });
         let timer =
             (!crate::platform::browser::saves_data()).then(|| gloo::timers::callback::Timeout::new(AHEAD_MS, fetch));

@@ -1,7 +1,8 @@
-//! A part of a page that stays as it is while the rest is rendered anew: a playing run renders ten times a second.
+//! Memoised and deferred views, which skip re-rendering while the rest of the page updates. Playback renders ten times
+//! a second.
 //!
-//! A part that is late is rendered once the rest has been painted: what is looked at moves first. In a drag it follows
-//! at the first pause, and while a run plays only where somebody sees it.
+//! A deferred view renders after the rest of the page has been painted, so that the visualisation responds first.
+//! During a drag it updates at the first pause, and during playback only while it is visible.
 
 use std::any::Any;
 use std::rc::Rc;
@@ -11,31 +12,31 @@ use yew::prelude::*;
 
 use crate::platform::browser;
 
-/// How long the page has to paint the rest before a late part is rendered, in milliseconds: a frame.
+/// Delay before a deferred view renders, in milliseconds: one frame.
 const LATE_MS: u32 = 20;
-/// How much longer a hidden part waits, in milliseconds: more than lies between two steps of a drag or of a run.
+/// Additional delay for a hidden view, in milliseconds. Longer than the interval between drag or playback updates.
 const HIDDEN_MS: u32 = 200;
 
 #[derive(Properties)]
 pub struct StillProps {
-    /// Names all that the part depends on; none if that may be anything.
+    /// Identifies all inputs of the view. `None` disables memoisation.
     pub stamp: Option<AttrValue>,
-    /// Makes the part.
+    /// Renders the view.
     pub view: Callback<(), Html>,
     #[prop_or_default]
     pub late: Option<Late>,
 }
 
-/// What is said of a part that is late.
+/// Options for a deferred view.
 #[derive(Clone, Copy)]
 pub struct Late {
-    /// A selector of the part, or of an element around it.
+    /// CSS selector of the view or one of its ancestors.
     pub place: &'static str,
-    /// Whether it can be left as it is while it is out of sight, as it changes again soon.
+    /// Whether playback is running. The view then changes again soon, so it may stay outdated while off screen.
     pub is_playing: bool,
 }
 
-/// The way to make the part is new each time; what it makes is not.
+/// Ignores `view`, which is a new closure on every render.
 impl PartialEq for StillProps {
     fn eq(&self, other: &Self) -> bool {
         let is_playing = |props: &StillProps| props.late.is_some_and(|late| late.is_playing);
@@ -43,14 +44,14 @@ impl PartialEq for StillProps {
     }
 }
 
-/// The part.
+/// A view that re-renders only when its key changes.
 #[derive(Default)]
 pub struct Still {
     timer: Option<Timeout>,
 }
 
 impl Component for Still {
-    /// Whether it has waited for as long as a hidden part does.
+    /// Whether the additional delay for a hidden view has elapsed.
     type Message = bool;
     type Properties = StillProps;
 
@@ -65,7 +66,7 @@ impl Component for Still {
         late.is_none()
     }
 
-    /// The time for what is late has come.
+    /// Called when a deferral timer fires.
     fn update(&mut self, context: &Context<Still>, has_waited: bool) -> bool {
         let Some(Late { place, is_playing }) = context.props().late else { return true };
         if !has_waited && browser::is_hidden(place) {
@@ -81,7 +82,7 @@ impl Component for Still {
     }
 }
 
-/// A part that depends on this value alone, besides what never changes on a page.
+/// Memoises `view` on `value`. Anything else that `view` captures must be constant for the life of the page.
 pub fn same<T: PartialEq + 'static>(value: T, view: impl Fn(&T) -> Html + 'static) -> Html {
     fn is_same<T: PartialEq + 'static>(one: &dyn Any, other: &dyn Any) -> bool {
         one.downcast_ref::<T>().is_some_and(|one| other.downcast_ref::<T>() == Some(one))
@@ -93,7 +94,7 @@ pub fn same<T: PartialEq + 'static>(value: T, view: impl Fn(&T) -> Html + 'stati
 
 type IsSame = fn(&dyn Any, &dyn Any) -> bool;
 
-/// The value is behind a pointer, so all such parts are one component.
+/// The value is type-erased, so that all uses of [`memo`] share one component's code.
 #[derive(Properties)]
 struct SameProps {
     value: Rc<dyn Any>,

@@ -1,4 +1,4 @@
-//! Parts that pages and labs share. Nothing here knows a protocol or a lab.
+//! Widgets and UI helpers shared by pages and labs. Nothing here depends on a protocol or a lab.
 
 pub mod auto_iframe;
 pub mod evidence_link;

@@ -1,11 +1,11 @@
-//! A note that something went otherwise than asked, and what was done instead.
+//! Notices that a request could not be followed exactly, and what was done instead.
 
 use yew::prelude::*;
 
 use super::widgets::message;
 use crate::platform::query::Note;
 
-/// A boxed note about `title`, read out when it appears.
+/// Renders a boxed notice that screen readers announce when it appears.
 pub fn notice(title: &'static str, content: Html) -> Html {
     html! {
         <div class="notice" role="status">
@@ -15,7 +15,7 @@ pub fn notice(title: &'static str, content: Html) -> Html {
     }
 }
 
-/// What in a link could not be used, and what was used instead.
+/// Renders the warnings about invalid URL parameters and their fallbacks.
 pub fn link_notes(notes: &[Note]) -> Html {
     if notes.is_empty() {
         return html! { <div hidden=true></div> };

@@ -1,14 +1,14 @@
-//! What is shown to a lecture hall: a parameter of a lab's link, and buttons that lead there.
+//! The `present` URL parameter, which selects presenter mode, and the buttons that set it.
 //!
 //! ```text
-//! labs/quorum/?present=3               the third step of the lab's story
-//! labs/quorum/?r=1&do=…&present=on     a run of one's own
-//! labs/quorum/?r=1&do=…&present=What+will+Ben+get%3F    the same with a question for the hall
-//! labs/quorum/?…&present=some-name     a question or a challenge of the lab
+//! labs/quorum/?present=3               step 3 of the lab's story
+//! labs/quorum/?r=1&do=…&present=on     a custom run
+//! labs/quorum/?r=1&do=…&present=What+will+Ben+get%3F    a custom run with a question for the audience
+//! labs/quorum/?…&present=some-name     one of the lab's predictions or challenges
 //! ```
 //!
-//! The parameter is the page's and not the lab's: no run depends on it. So it is taken out of the query before the lab
-//! reads it, and stands in the address for as long as the hall looks on.
+//! No run depends on the parameter, so it is removed before the lab parses its query. It stays in the URL while
+//! presenter mode is on.
 
 use yew::prelude::*;
 
@@ -19,14 +19,14 @@ use crate::platform::navigation::{Location, Site};
 use crate::platform::query;
 use crate::platform::route::Route;
 
-/// The parameter.
+/// The parameter's name.
 pub const KEY: &str = "present";
-/// Its value for a run that has neither a question nor a name.
+/// Its value for a run without a question or name.
 pub const ON: &str = "on";
-/// What the buttons are called.
+/// The button label.
 pub const PRESENT: &str = "Present";
 
-/// A lab's own query without the parameter, and its value.
+/// Splits a query into the lab's own query and the value of `present`.
 pub fn split(query: &str) -> (String, Option<String>) {
     let is_own = |pair: &&str| pair.split('=').next() != Some(KEY);
     let (own, shown): (Vec<&str>, Vec<&str>) = query.split('&').filter(|pair| !pair.is_empty()).partition(is_own);
@@ -34,14 +34,14 @@ pub fn split(query: &str) -> (String, Option<String>) {
     (own.join("&"), shown.map(|text| if text.is_empty() { ON.to_owned() } else { text }))
 }
 
-/// A query with another value of the parameter, or without it.
+/// Returns the query with `present` set to `slide`, or removed.
 pub fn with(query: &str, shown: Option<&str>) -> String {
     let (own, _) = split(query);
     let pair = shown.map(|shown| query::write(&[(KEY, shown.to_owned())]));
     [own].into_iter().chain(pair).filter(|part| !part.is_empty()).collect::<Vec<_>>().join("&")
 }
 
-/// What a lecture hall is shown of the lab on this page, if it looks on.
+/// Returns the value of `present` if the page is a lab in presenter mode.
 pub fn shown(site: &Site) -> Option<String> {
     match site.location.route {
         Route::Lab(_) => split(&site.location.query).1,
@@ -49,12 +49,12 @@ pub fn shown(site: &Site) -> Option<String> {
     }
 }
 
-/// Shows something else to the hall, or no longer anything.
+/// Changes the presented slide, or leaves presenter mode with `None`.
 pub fn show(site: &Site, view: Option<&str>) {
     site.write_query.emit(with(&site.location.query, view));
 }
 
-/// What leads to a state of a lab before a lecture hall. The lab's query is made when it is asked for.
+/// Returns a callback that opens a lab in presenter mode. `query` is evaluated on click.
 pub fn going(
     site: &Site,
     lab: &'static str,
@@ -63,13 +63,13 @@ pub fn going(
 ) -> Callback<MouseEvent> {
     let go = site.go_here.clone();
     Callback::from(move |_: MouseEvent| {
-        // Only a press may ask for the whole screen.
+        // Browsers allow full screen only in response to a user gesture.
         browser::fill_screen(true);
         go.emit(Location { route: Route::lab(lab), query: with(&query(), Some(view)) });
     })
 }
 
-/// A button for that. Frames have none: the page around them has the screen.
+/// Renders the Present button. Embedded labs have none, because the host page controls the screen.
 pub fn present_button(onclick: Callback<MouseEvent>) -> Html {
     if embed::is_on() {
         return nothing();

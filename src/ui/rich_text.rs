@@ -1,7 +1,7 @@
-//! The words of `content/` as HTML: running text, and a glossary term with its definition at hand.
+//! Renders inline text from `content/` as HTML, including glossary terms with their definitions.
 //!
-//! A term is a button that opens the browser's own popover: it closes by Escape or a click beside it, works in the
-//! prerendered page before wasm has started, and needs no script.
+//! A term is a button that opens a native popover. It closes on Escape or an outside click, and needs no script, so it
+//! works in the prerendered page before wasm has started.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +12,7 @@ use crate::platform::navigation::Link;
 use crate::platform::query;
 use crate::platform::route::{Route, doubt_query, term_query};
 
-/// Running text.
+/// Renders inline text.
 pub fn rich_text(text: &[Inline]) -> Html {
     html! { <>{ for text.iter().map(inline) }</> }
 }
@@ -31,7 +31,7 @@ fn link_to(target: &Target, text: &[Inline]) -> Html {
     let shown = rich_text(text);
     match target {
         Target::Term(id) => term_button(id, shown),
-        // A planned topic has no page yet; its name still reads well as words.
+        // A planned topic has no page yet, so render its name as plain text.
         Target::Topic(id) => match content::topic(id).filter(|topic| topic.is_open) {
             Some(topic) => html! { <Link to={Route::Topic(topic)}>{ shown }</Link> },
             None => shown,
@@ -51,7 +51,7 @@ fn link_to(target: &Target, text: &[Inline]) -> Html {
     }
 }
 
-/// A term in a text. Its definition stands once on the page: see [`definitions`].
+/// Renders a glossary term. Its popover is rendered once per page by [`definitions`].
 fn term_button(id: &str, shown: Html) -> Html {
     html! { <button type="button" class="term" popovertarget={definition_id(id)}>{ shown }</button> }
 }
@@ -60,7 +60,7 @@ fn definition_id(term: &str) -> String {
     format!("term-{term}")
 }
 
-/// The definitions of all terms in the texts of a page, each in a popover of its own.
+/// Renders a popover for each glossary term that occurs in `texts`.
 pub fn definitions<'a>(texts: impl Iterator<Item = &'a [Inline]>) -> Html {
     let mut ids = BTreeSet::new();
     texts.for_each(|text| collect_terms(text, &mut ids));
@@ -93,7 +93,7 @@ fn popover(term: &'static Term) -> Html {
     }
 }
 
-/// A definition, whose own terms are plain words: a popover inside a popover helps nobody.
+/// Renders a definition with its own terms as plain text, to avoid nested popovers.
 pub fn definition(text: &[Inline]) -> Html {
     let parts = text.iter().map(|part| match part {
         Inline::Link(Target::Term(_), text) => rich_text(text),

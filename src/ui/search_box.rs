@@ -1,4 +1,4 @@
-//! The search field of the header: a form that leads to the page that lists everything, with or without wasm.
+//! The header's search field: a form that submits to the search page, with or without wasm.
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
@@ -8,7 +8,7 @@ use crate::platform::navigation::{Location, Site};
 use crate::platform::query;
 use crate::platform::route::Route;
 
-/// The search field.
+/// Renders the search field.
 pub fn search_box(site: &Site) -> Html {
     let onsubmit = {
         let site = site.clone();

@@ -1,4 +1,4 @@
-//! A slider with its value beside it. A drag is one step to undo.
+//! A slider with its value next to it. A whole drag is one undo step.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -8,10 +8,10 @@ use yew::prelude::*;
 
 use super::widgets::changing;
 
-/// Whether a slider of the page is being dragged: its next value belongs to the same gesture.
+/// Whether a slider on the page is being dragged, in which case its next value continues the same gesture.
 pub type Drag = Rc<Cell<bool>>;
 
-/// What a slider shows.
+/// The state of a slider.
 #[derive(Debug)]
 pub struct Slider {
     /// Unique on the page.
@@ -19,13 +19,13 @@ pub struct Slider {
     pub label: &'static str,
     pub min: i32,
     pub max: i32,
-    /// The present value as a number; it may lie between two steps.
+    /// The current numeric value, which may lie between two steps.
     pub value: String,
-    /// The present value as it is said.
+    /// The current value as displayed.
     pub shown: String,
 }
 
-/// The slider. `on_slide` takes the value, and whether it continues a drag.
+/// Renders the slider. `on_slide` receives the value, and whether it continues a drag.
 pub fn slider(slider: Slider, drag: &Drag, on_slide: Callback<(i32, bool)>) -> Html {
     let oninput = {
         let drag = drag.clone();

@@ -1,5 +1,5 @@
-//! What students should know about how well their answers are kept. It stands above every page that asks cards, until
-//! they have dealt with it.
+//! Warnings about the persistence of the student's answers: blocked or full storage, corrupt lines and an overdue
+//! backup. They appear above every flashcard page until the student deals with them.
 
 use yew::prelude::*;
 
@@ -11,10 +11,10 @@ use crate::platform::embed;
 use crate::study::progress::storage::{DECKS, KeptText, PROGRESS};
 use crate::study::progress::{ProgressHandle, Status};
 
-/// So many damaged lines are shown; a file has them all.
+/// Maximum number of corrupt lines displayed. The downloaded file has them all.
 const N_LINES_SHOWN: usize = 20;
 
-/// All that there is to say; nothing, as a rule.
+/// Renders all current warnings; usually none.
 pub fn keeping(handle: &ProgressHandle) -> Html {
     html! {
         <div class="keeping">
@@ -28,7 +28,7 @@ pub fn keeping(handle: &ProgressHandle) -> Html {
 fn kept(handle: &ProgressHandle) -> Html {
     let (title, explanation) = match &*handle.status {
         Status::Unread | Status::Kept => return nothing(),
-        // A host that wants nothing kept knows it, and a course system keeps the score itself.
+        // A host page that disables storage knows it, and an LMS stores the score itself.
         Status::OnlyThisPage(StorageError::Blocked) if embed::keeps_nothing() => return nothing(),
         Status::OnlyThisPage(StorageError::Blocked) => (
             "This browser keeps nothing here",
@@ -48,7 +48,7 @@ fn kept(handle: &ProgressHandle) -> Html {
     notice(title, html! { <><p>{ explanation }</p><p class="actions">{ save(handle) }</p></> })
 }
 
-/// Saves all answers as a file.
+/// Renders the button that downloads all answers as a file.
 fn save(handle: &ProgressHandle) -> Html {
     let handle = handle.clone();
     button("Save my answers", Callback::from(move |_| drop(handle.back_up())))
@@ -67,7 +67,7 @@ fn reminder(handle: &ProgressHandle) -> Html {
     notice("Back up your answers", html! { <><p>{ explanation }</p>{ buttons }</> })
 }
 
-/// Lines that could not be read, to look at, save and discard.
+/// Renders the notice for quarantined lines that could not be parsed, with buttons to download or discard them.
 fn set_aside(handle: &ProgressHandle, of: &'static KeptText, text: &str) -> Html {
     let (title, file) = match of {
         of if *of == PROGRESS => ("Some of your saved answers could not be read", "faultline-answers-damaged.txt"),

@@ -1,29 +1,29 @@
-//! Tables: a head, and rows that begin with their name. A wide one scrolls within itself.
+//! Tables with a header row and row headers. A wide table scrolls horizontally.
 
 use yew::prelude::*;
 
 use super::widgets::changing;
 
-/// A row: its name, then its cells.
+/// A table row: its header and its cells.
 #[derive(Debug, Clone, Default)]
 pub struct Row {
-    /// Sets the row apart, for example as the one that is meant.
+    /// CSS class, for example to highlight the row.
     pub class: &'static str,
     pub name: Html,
     pub cells: Vec<Html>,
 }
 
-/// A row of plain text.
+/// Creates a row of plain text.
 pub fn row(name: impl Into<AttrValue>, cells: Vec<String>) -> Row {
     Row { class: "", name: text(name), cells: cells.into_iter().map(changing).collect() }
 }
 
-/// Plain text.
+/// Creates a text node.
 pub fn text(text: impl Into<AttrValue>) -> Html {
     yew::virtual_dom::VText::new(text).into()
 }
 
-/// A table; `label` names it for screen readers, and `head` may be empty.
+/// Renders a table. `label` is its accessible name, and `head` may be empty.
 pub fn table(label: impl std::fmt::Display, head: &[Html], rows: Vec<Row>) -> Html {
     let label = format!("{label} (table)");
     let column = |(at, name): (usize, &Html)| html! { <th key={at} scope="col">{ name.clone() }</th> };
@@ -37,7 +37,7 @@ pub fn table(label: impl std::fmt::Display, head: &[Html], rows: Vec<Row>) -> Ht
     }
 }
 
-/// The head of a table, from plain text.
+/// Creates a header row from plain text.
 pub fn head(names: &[&'static str]) -> Vec<Html> {
     names.iter().map(|name| text(*name)).collect()
 }

@@ -1,4 +1,4 @@
-//! A field for a text in some notation: a wrong text is named, and the last good value stays.
+//! A validated text field. Invalid input shows an error, and the last valid value stays in effect.
 
 use std::rc::Rc;
 
@@ -8,15 +8,15 @@ use yew::prelude::*;
 use super::widgets::message;
 use crate::platform::browser::IS_LIVE;
 
-/// Reads a text: its canonical form, or what is wrong with it and what would be right.
+/// Parses the input, returning its canonical form or an error message with the fix.
 pub type Read = Rc<dyn Fn(&str) -> Result<String, Html>>;
 
-/// A value that the field gave.
+/// A value emitted by a form control.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Given {
     /// In canonical form.
     pub text: String,
-    /// Whether it continues a run of typing, which is one step to undo.
+    /// Whether it continues a burst of typing or a drag, which is one undo step.
     pub is_gesture: bool,
 }
 
@@ -27,44 +27,44 @@ pub struct TextFieldProps {
     pub label: &'static str,
     #[prop_or_default]
     pub hint: AttrValue,
-    /// The present value, in canonical form.
+    /// The current value, in canonical form.
     pub value: AttrValue,
     pub read: Read,
     pub on_give: Callback<Given>,
-    /// Whether to give a value with each key, and not only when the field is left.
+    /// Whether to emit a value on every keystroke, rather than only on blur.
     #[prop_or_default]
     pub is_live: bool,
-    /// Whether the text may have several lines.
+    /// Whether the field is a text area.
     #[prop_or_default]
     pub is_long: bool,
-    /// Whether it takes digits only: a phone then offers its keys for numbers.
+    /// Whether the field takes only digits, so that phones show a numeric keypad.
     #[prop_or_default]
     pub is_numeric: bool,
     #[prop_or(60)]
     pub chars_max: u32,
 }
 
-/// `read` and `on_give` are made anew with each rendering, as is what they do.
+/// Never equal: the callbacks are recreated on every render and capture new state.
 impl PartialEq for TextFieldProps {
     fn eq(&self, _: &Self) -> bool {
         false
     }
 }
 
-/// The field.
+/// A validated text field.
 #[component]
 pub fn TextField(props: &TextFieldProps) -> Html {
     let (draft, update) = (use_mut_ref(|| props.value.to_string()), use_force_update());
-    // In a prerendered page nobody listens yet: what is typed there would be lost.
+    // The prerendered page has no listeners, so typed text would be lost.
     let readonly = !IS_LIVE;
     let is_typing = use_mut_ref(|| false);
-    // What the field gave and has not got back yet: whoever types fast is a few letters further by then.
+    // The value that was emitted but has not come back as a prop yet. A fast typist is a few characters ahead by then.
     let given = use_mut_ref(|| None::<String>);
-    // Within the rendering: an effect may come after the next key, and take it away.
+    // Sync during render, because an effect could run after the next keystroke and overwrite it.
     let known = use_mut_ref(|| props.value.clone());
     if known.replace(props.value.clone()) != props.value {
         let (value, mut given) = (props.value.as_str(), given.borrow_mut());
-        // What is being typed may be spaced otherwise than the canonical form and mean the same.
+        // Keep a draft that differs from the canonical form only in spelling, such as spacing.
         if given.is_none() && (props.read)(&draft.borrow()).ok().as_deref() != Some(value) {
             draft.replace(value.to_owned());
         }
@@ -129,7 +129,7 @@ fn text_of(event: &Event) -> String {
     }
 }
 
-/// A fault that is one sentence.
+/// Renders a one-sentence error.
 pub fn sentence<E: std::fmt::Display>(fault: E) -> Html {
     message(&fault.to_string())
 }

@@ -1,4 +1,4 @@
-//! Light, dark, or as the system has it. `theme.js` sets the choice before the first paint.
+//! The theme picker: light, dark or system. `theme.js` applies the stored choice before the first paint.
 
 use yew::prelude::*;
 
@@ -7,7 +7,7 @@ use crate::platform::browser::{self, storage};
 
 const KEY: &str = "faultline.theme";
 
-/// What the student chose.
+/// The user's colour theme.
 #[derive(Debug, Clone, Copy, PartialEq)]
 enum Theme {
     System,
@@ -42,7 +42,7 @@ impl Theme {
         match self {
             Theme::System => {
                 browser::set_root_attribute("data-theme", None);
-                // Blocked storage only means that the choice ends with the page.
+                // If storage is blocked, the choice simply lasts until the page closes.
                 let _ = storage::remove(KEY);
             }
             _ => {
@@ -53,7 +53,7 @@ impl Theme {
     }
 }
 
-/// The choice of theme.
+/// Renders the theme picker.
 #[hook]
 pub fn use_theme_choice() -> Html {
     let theme = use_state(|| Theme::System);

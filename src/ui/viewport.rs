@@ -1,26 +1,28 @@
-//! How much room the page has: some pictures are laid out otherwise on a narrow page, and on a low one, such as one in
-//! a frame of another page.
+//! Viewport size classes. Some visualisations have other layouts for narrow viewports and for low ones, such as an
+//! iframe.
 
 use yew::prelude::*;
 
 use crate::platform::browser;
 
-/// What the page has room for.
+/// The size class of the viewport.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Room {
     pub is_narrow: bool,
-    /// Whether it is low, and wide enough for a low picture.
+    /// Whether the viewport is low, and wide enough for the low layout.
     pub is_low: bool,
 }
 
-/// How much room the page has; a prerendered one is wide. Where a lab has to fit into the window, half of that is for
-/// its picture, whose words are to be read from afar.
+/// Returns the viewport's size class; wide when prerendering.
+///
+/// A lab that must fit the window counts as narrow: its visualisation gets half the width, and its text must be legible
+/// from a distance.
 #[hook]
 pub fn use_room() -> Room {
     use_measured(|| browser::has_root_attribute("data-fit"))
 }
 
-/// The same for a picture that has the page's width there, too.
+/// Like [`use_viewport`], for a visualisation that keeps the full width when the lab must fit the window.
 #[hook]
 pub fn use_whole_room() -> Room {
     use_measured(|| false)
@@ -37,7 +39,7 @@ fn use_measured(is_half: fn() -> bool) -> Room {
         let room = room.setter();
         use_effect_with((), move |()| {
             let measure = move || room.set(measured());
-            // A hall may have begun with this rendering.
+            // This render may have entered presenter mode.
             measure();
             let listener =
                 web_sys::window().map(|window| gloo::events::EventListener::new(&window, "resize", move |_| measure()));

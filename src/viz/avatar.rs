@@ -1,10 +1,10 @@
-//! The people of our stories, as pictures draw them.
+//! SVG avatars and speech bubbles for the clients in visualisations.
 
 use yew::prelude::*;
 
 use super::primitives::text;
 
-/// How somebody feels about an answer.
+/// A client's facial expression.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Mood {
     Calm,
@@ -13,7 +13,7 @@ pub enum Mood {
 }
 
 impl Mood {
-    /// Its name in the style sheet.
+    /// Returns the CSS class.
     pub fn class(self) -> &'static str {
         match self {
             Mood::Calm => "calm",
@@ -31,7 +31,8 @@ impl Mood {
     }
 }
 
-/// Head and shoulders around (0, 0), some 74 wide and 85 high. People by number: Ana, Ben, Cleo, and others like them.
+/// Renders a head and shoulders centred on (0, 0), about 74 units wide and 85 high. Clients 0, 1 and 2 are Ana, Ben and
+/// Cleo; higher numbers reuse their faces.
 pub fn face(person: u8, mood: Mood) -> Html {
     let has_glasses = person % 3 == 1;
     html! {
@@ -47,13 +48,13 @@ pub fn face(person: u8, mood: Mood) -> Html {
     }
 }
 
-/// Somebody at a place of a picture, by number as for [`face`]. `scale` is a number as SVG writes it.
+/// Renders a client's avatar at a position. `scale` is an SVG number.
 pub fn person(who: u8, [x, y]: [i32; 2], scale: &'static str, mood: Mood) -> Html {
     let class = classes!("person", ["ana", "ben", "cleo"][usize::from(who % 3)], mood.class());
     html! { <g {class} transform={format!("translate({x} {y}) scale({scale})")}>{ face(who, mood) }</g> }
 }
 
-/// Where a speaker is, seen from the bubble.
+/// The speaker's position relative to a speech bubble.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Speaker {
     Below,
@@ -61,7 +62,7 @@ pub enum Speaker {
     Right,
 }
 
-/// What somebody says, in a bubble around a place. The second line may be empty.
+/// Renders a speech bubble centred on a position. The second line may be empty.
 pub fn says(
     [x, y]: [i32; 2],
     [width, height]: [i32; 2],
@@ -90,8 +91,7 @@ pub fn says(
     }
 }
 
-/// Ana, who stands for all users, in the upper left corner of a picture, with what she says. The second line may be
-/// empty.
+/// Renders Ana, who represents all users, with a speech bubble in the top left corner. The second line may be empty.
 pub fn ana(is_tall: bool, mood: Mood, [first, second]: [AttrValue; 2]) -> Html {
     const NAME: &str = "Ana";
     let place = if is_tall { "translate(42 50) scale(0.8)" } else { "translate(96 182) scale(1.12)" };

@@ -1,5 +1,6 @@
-//! An event as one would say it under a picture: `Ana asked to write x=3: done`, `A tells B: save x=3`. The log keeps
-//! the notation of links, `c0 write x=3: done`, so that a step can be copied from it.
+//! Plain-language captions for trace events: `Ana asked to write x=3: done`, `A tells B: save x=3`.
+//!
+//! The event log uses the step notation instead (`c0 write x=3: done`), so that a step can be copied from it.
 
 use faultline_model::ids::{Endpoint, MessageId};
 use faultline_model::scenario::{Action, Links, Wait, ms};
@@ -8,10 +9,10 @@ use faultline_model::trace::{Event, EventKind, Fate, Recording};
 
 use super::strings::called;
 
-/// What servers tell each other, by the first word of the message's label. `*` stands for the rest of the label, and
-/// `#` for its first word: protocols add what they count by.
+/// Caption templates, keyed by the first word of a message's label. `*` is replaced by the rest of the label, and `#`
+/// by only the next word, which omits the protocol's counters.
 const PHRASES: &[(&str, &str)] = &[
-    // Without a leader
+    // Leaderless
     ("Store", "save *"),
     ("Stored", "saved"),
     ("Fetch", "what is *?"),
@@ -23,7 +24,7 @@ const PHRASES: &[(&str, &str)] = &[
     ("HandedOff", "now I have it"),
     ("Digest", "this is what I have"),
     ("Sync", "I have *"),
-    // With leaders
+    // Leader-based
     ("Forward", "somebody asks you to *"),
     ("Append", "copy *"),
     ("AppendEntries", "copy *"),
@@ -58,7 +59,7 @@ const PHRASES: &[(&str, &str)] = &[
     ("News", "*"),
 ];
 
-/// The event, with the names that servers and clients have in the picture.
+/// Returns the caption of an event, using the display names of servers and clients.
 pub fn plainly(recording: &dyn Recording, event: &Event) -> String {
     match event.what {
         EventKind::Sent(message) => return message_sentence(recording, message),
@@ -79,7 +80,7 @@ pub fn plainly(recording: &dyn Recording, event: &Event) -> String {
     }
 }
 
-/// What one server tells another, and why it does not hear it.
+/// Describes a message between servers, and why it is lost if it is.
 fn message_sentence(recording: &dyn Recording, message: MessageId) -> String {
     let journey = recording.journey(message);
     let [from, to] = [journey.from, journey.to].map(called);
@@ -98,7 +99,7 @@ fn message_sentence(recording: &dyn Recording, message: MessageId) -> String {
     format!("{from} tells {to}: {content}{joint}{but}")
 }
 
-/// A message's label as one would say it.
+/// Translates a message label into plain language.
 fn phrase(label: &str) -> String {
     let (word, rest) = label.split_once(' ').unwrap_or((label, ""));
     let rest = named(rest);
@@ -114,13 +115,13 @@ fn phrase(label: &str) -> String {
     }
 }
 
-/// Whether messages whose label begins with this word have a phrase.
+/// Returns whether there is a template for this message type.
 #[cfg(test)]
 pub fn has_phrase(word: &str) -> bool {
     PHRASES.iter().any(|(known, _)| *known == word)
 }
 
-/// What somebody did to the cluster.
+/// Describes a scenario action.
 fn done(deed: &Action) -> String {
     let server = |id: u8| called(Endpoint::Replica(id));
     match deed {
@@ -146,7 +147,7 @@ fn done(deed: &Action) -> String {
     }
 }
 
-/// Which ends links join: `between A, Ana and B, C, Ben`.
+/// Describes a set of links: `between A, Ana and B, C, Ben`.
 fn between(links: &Links) -> String {
     let group = |ends: &Vec<Endpoint>| ends.iter().copied().map(called).collect::<Vec<_>>().join(", ");
     match links {
@@ -155,7 +156,7 @@ fn between(links: &Links) -> String {
     }
 }
 
-/// A text in which `r0` and `c0` have their names. What follows an equals sign is somebody's value, and stays.
+/// Replaces ids such as `r0` and `c0` with display names. Text after an equals sign is a value and is left alone.
 pub fn named(text: &str) -> String {
     let mut with_names = String::with_capacity(text.len());
     for word in text.split_inclusive(|letter: char| !letter.is_ascii_alphanumeric()) {

@@ -1,7 +1,7 @@
-//! The event log: the run as sentences, those around the playhead.
+//! The event log: the events around the playhead, one sentence each.
 //!
-//! Only the lines near the playhead are made; a run can have many thousands. What is still to come is there, paler, so
-//! that it can be gone to.
+//! The list is virtualised, because a run can have many thousands of events. Future events are shown dimmed, so that
+//! the user can seek to them.
 
 use std::rc::Rc;
 
@@ -16,25 +16,25 @@ use super::strings;
 use crate::platform::browser;
 use crate::ui::memo::{Late, Still};
 
-/// How many lines are made before the newest, and as many after.
+/// Number of lines rendered on each side of the playhead.
 const AROUND: usize = 14;
-/// While the run plays: as many as can be seen.
+/// The same during playback: only as many as are visible.
 const AROUND_PLAYING: usize = 7;
 
-/// All logs of a page, which stand side by side.
+/// CSS selector of all event logs on the page.
 const LOGS: &str = ".log";
 
-/// The lines that are shown.
+/// The range of lines to render.
 #[derive(Clone, Copy)]
 struct Lines {
     first: usize,
-    /// Before this one.
+    /// Exclusive.
     last: usize,
-    /// The line that is current, counted from 0.
+    /// Index of the current line.
     current: Option<usize>,
 }
 
-/// The log; `id` is unique on the page, and `of` tells one log from another if there are several.
+/// Renders the event log. `id` must be unique on the page, and `system` names the run if there are several.
 pub fn event_log(id: &'static str, of: &str, film: &Rc<Film>, playhead: &Playhead) -> Html {
     let n_past = film.n_lines_until(playhead.at);
     let around = if playhead.is_playing { AROUND_PLAYING } else { AROUND };
@@ -78,7 +78,7 @@ fn line(at: usize, film: &Film, playhead: &Playhead, current: Option<usize>) -> 
     };
     let is_current = (current == Some(at)).then_some("true");
     let class = if current.is_none_or(|current| at > current) { "later" } else { "" };
-    // One tab stop for all: the arrow keys go from line to line.
+    // The log is a single tab stop; the arrow keys move between lines.
     html! {
         <li key={at} {class} aria-current={is_current}>
             <button type="button" tabindex="-1" {onclick}>
@@ -89,7 +89,7 @@ fn line(at: usize, film: &Film, playhead: &Playhead, current: Option<usize>) -> 
     }
 }
 
-/// A button that goes to a line that is not shown.
+/// Renders a button that seeks to a line outside the rendered range.
 fn jump(name: String, to: Option<usize>, film: &Film, playhead: &Playhead) -> Html {
     let at = to.and_then(|to| film.line(to)).map(|event| event.at);
     let onclick = {
@@ -99,7 +99,7 @@ fn jump(name: String, to: Option<usize>, film: &Film, playhead: &Playhead) -> Ht
     html! { <button type="button" class="jump" hidden={at.is_none()} {onclick}>{ name }</button> }
 }
 
-/// Up and down go from event to event.
+/// Handles the up and down keys, which step between events.
 fn list_keys(playhead: &Playhead) -> Callback<KeyboardEvent> {
     let playhead = playhead.clone();
     Callback::from(move |event: KeyboardEvent| {
@@ -112,8 +112,8 @@ fn list_keys(playhead: &Playhead) -> Callback<KeyboardEvent> {
     })
 }
 
-/// Brings the current line into the middle of the region, once it has become another; the page stays where it is. While
-/// the run plays, only where one sees it: what is out of sight need not be laid out.
+/// Centres the current line in the log when it changes, without scrolling the page. During playback, an off-screen log
+/// is skipped to avoid forcing a layout.
 fn follow(region: &NodeRef, current: Option<usize>, is_playing: bool) {
     let Some(region) = region.cast::<HtmlElement>() else { return };
     if is_playing && !browser::is_panel_in_sight(LOGS) {

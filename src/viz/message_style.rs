@@ -1,4 +1,4 @@
-//! The kinds of messages: what each looks like in a space-time diagram, and whether it answers another.
+//! Message styles: the colour of each message type in a space-time diagram, and whether it is a reply.
 
 use faultline_model::ids::{Endpoint, MessageId};
 use yew::prelude::*;
@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::playback::trace_index::Film;
 use super::strings;
 
-/// The look of a kind of messages: each has a colour of its own.
+/// The visual category of a message type. Each has its own colour.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Shape {
     Circle,
@@ -17,12 +17,12 @@ pub enum Shape {
     Star,
 }
 
-/// How messages of a kind are drawn. The kind is the first word of a message's label.
+/// The style of a message type, which is identified by the first word of a message's label.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Kind {
     pub word: &'static str,
     pub shape: Shape,
-    /// Answers are hollow.
+    /// Replies are drawn hollow.
     pub is_answer: bool,
 }
 
@@ -31,7 +31,7 @@ pub const CLIENT_TOLD: Kind = Kind { word: strings::ANSWER, shape: Shape::Square
 pub const OTHER: Kind = Kind { word: strings::OTHER, shape: Shape::Star, is_answer: false };
 
 impl Shape {
-    /// Its name in the style sheet.
+    /// Returns the CSS class.
     pub fn class(self) -> &'static str {
         match self {
             Shape::Circle => "circle",
@@ -44,7 +44,7 @@ impl Shape {
     }
 }
 
-/// The kind of a message.
+/// Returns the style of a message, or [`OTHER`] if its type is not in `styles`.
 pub fn kind_of(film: &Film, kinds: &[Kind], message: MessageId) -> Kind {
     let journey = film.recording().journey(message);
     match (journey.from, journey.to) {
@@ -58,7 +58,7 @@ pub fn kind_of(film: &Film, kinds: &[Kind], message: MessageId) -> Kind {
     }
 }
 
-/// The lines of the diagram and what they stand for.
+/// Renders the legend of message styles.
 pub fn legend(kinds: &[Kind]) -> Html {
     let entry = |kind: &Kind| {
         html! {
@@ -75,7 +75,7 @@ pub fn legend(kinds: &[Kind]) -> Html {
     html! { <ul class="legend">{ for kinds.iter().chain(&[CLIENT_ASKS, CLIENT_TOLD]).map(entry) }</ul> }
 }
 
-/// Writes tenths without the machinery of formatting: this happens some hundred times a frame.
+/// Appends a number of tenths as a decimal. It bypasses `std::fmt`, because it runs hundreds of times per frame.
 pub fn push_tenths(text: &mut String, value: i32) {
     let mut digits = [0; 10];
     let mut rest = value.unsigned_abs();
@@ -96,7 +96,7 @@ pub fn push_tenths(text: &mut String, value: i32) {
     }
 }
 
-/// `123` tenths as `12.3`.
+/// Formats a number of tenths: `123` becomes `12.3`.
 pub fn tenths(value: i32) -> String {
     let mut text = String::new();
     push_tenths(&mut text, value);

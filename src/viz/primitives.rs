@@ -1,35 +1,34 @@
-//! What pictures have in common that show a row for each place of a crash: machines, the crash, and what was promised.
+//! SVG primitives (text, squares, server boxes), and the parts of visualisations that show one row per crash point.
 //!
-//! All places and sizes are whole numbers, in the picture's own units. Texts, machines and squares are for other
-//! drawings too.
+//! All positions and sizes are integers in SVG units.
 
 use yew::prelude::*;
 
 use super::strings;
 use crate::ui::widgets::changing;
 
-/// A text in letters of that size.
+/// Renders SVG text with the given font size.
 pub fn text(class: &'static str, [x, y]: [i32; 2], size: i32, content: impl Into<AttrValue>) -> Html {
     let [x, y, size] = [x, y, size].map(|n| n.to_string());
     html! { <text {class} {x} {y} font-size={size}>{ content.into() }</text> }
 }
 
-/// A text in letters as large as the style sheet says.
+/// Renders SVG text whose font size comes from the stylesheet.
 pub fn label(class: &'static str, [x, y]: [i32; 2], content: impl Into<AttrValue>) -> Html {
     html! { <text {class} x={x.to_string()} y={y.to_string()}>{ content.into() }</text> }
 }
 
-/// Squares of a size by their upper left corners, as one path.
+/// Returns one path for squares of the given size, from their top left corners.
 pub fn squares(corners: &mut dyn Iterator<Item = [i32; 2]>, size: i32) -> String {
     corners.map(|[x, y]| format!("M{x} {y}h{size}v{size}h-{size}z")).collect()
 }
 
-/// The case of a machine around a place. It stands in a group of the class `server`.
+/// Renders a server's box around its centre. It must be inside a group with the class `server`.
 pub fn machine(middle: [i32; 2], size: [i32; 2]) -> Html {
     machine_of_lines(middle, size, 3)
 }
 
-/// The same, whose lines cross at the corners and end so far behind them.
+/// Like [`machine`], with edges that extend `overshoot` units past the corners.
 pub fn machine_of_lines([x, y]: [i32; 2], [width, height]: [i32; 2], over: i32) -> Html {
     let (left, right, top, bottom) = (x - width / 2, x + width / 2, y - height / 2, y + height / 2);
     let thin = format!("M{} {top}H{}M{left} {}V{}", left - over, right + over, top - over, bottom + over);
@@ -44,7 +43,7 @@ pub fn machine_of_lines([x, y]: [i32; 2], [width, height]: [i32; 2], over: i32) 
     }
 }
 
-/// A crash at a place of a machine that ends at `right`: the jagged line, and all behind it hatched.
+/// Renders a crash within a server's box: a jagged line, with hatching from there to `right`.
 pub fn tear([x, y]: [i32; 2], [right, height]: [i32; 2]) -> Html {
     const GAP: i32 = 7;
     let (half, wide) = (height / 2, height / 12);
@@ -72,14 +71,14 @@ pub fn tear([x, y]: [i32; 2], [right, height]: [i32; 2]) -> Html {
     }
 }
 
-/// Hears which row was chosen, and which one is.
+/// The selected row and the selection callback.
 pub struct Rows {
     pub chosen: Option<usize>,
     pub on_choose: Callback<usize>,
 }
 
-/// The row of that number, which can be pressed if somebody listens. `title_text` is its line, and `reach` the
-/// place and the size of what can be pressed.
+/// Renders row `at`, as a button if `rows` is given. `title_text` is its tooltip, and `hit_area` the position and size
+/// of the clickable area.
 pub fn pressable(at: usize, rows: Option<&Rows>, title_text: String, reach: [[i32; 2]; 2], parts: Html) -> Html {
     let chosen = rows.map(|rows| (rows.chosen == Some(at)).to_string());
     let choose = |rows: &Rows| {
@@ -106,7 +105,7 @@ pub fn pressable(at: usize, rows: Option<&Rows>, title_text: String, reach: [[i3
     }
 }
 
-/// Promises in a line that unfolds, each with the row that breaks it, if one does.
+/// Renders a collapsible list of guarantees, each with a description of the row that violates it, if any.
 pub fn promises<const N: usize>(all: [(&'static str, Option<String>); N]) -> Html {
     const KEPT: &str = "Kept, wherever the crash is.";
     let look = |is_broken: bool| if is_broken { ("broken", "✗") } else { ("holds", "✓") };

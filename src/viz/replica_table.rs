@@ -7,7 +7,8 @@ use super::cluster::state::ClusterState;
 use super::strings;
 use crate::ui::table::{Row, head, table, text};
 
-/// What the replicas are and hold, with `of` to tell one table from another; `holdings` has the lines of each.
+/// Renders each replica's status and stored values. `system` names the run if there are several, and `stored` has each
+/// replica's lines.
 pub fn replica_table(of: &str, state: &ClusterState, holdings: &[Vec<String>]) -> Html {
     let row = |(replica, own): (u8, _)| {
         let held = holdings.get(usize::from(replica)).map_or(&[] as &[String], Vec::as_slice);

@@ -1,44 +1,44 @@
-//! Shards or keys as cells, a row for each node that holds them: what came from another node stands out in its row.
+//! A grid of shards or keys with one row per node, which highlights those that moved.
 //!
-//! A cell looks like the node that it was on before, and stands in the row of the one that it is on now; where nothing
-//! moved a row has one look. What moved is framed and carries the letter of the node that it came from. With more nodes
-//! than rows the cells stand in their own order instead and look like the node that they are on now.
+//! A cell is in the row of its current node and has the colour of its previous node, so a row is uniform if nothing
+//! moved. A moved cell is outlined and labelled with its previous node. With too many nodes for rows, cells are drawn
+//! in their own order, in the colour of their current node.
 
 use faultline_model::placement::ring::letters;
 use yew::prelude::*;
 
 use super::hash_ring::layout::{N_LOOKS, look};
 
-/// With more nodes than this there are no rows.
+/// Maximum number of nodes for the layout in rows.
 pub const ROWS_MAX: usize = 16;
-/// The most cells that are drawn; who has more picks some.
+/// Maximum number of cells drawn. Callers with more should sample.
 pub const CELLS_MAX: usize = 360;
 const WIDTH: i32 = 420;
 const HEIGHT: i32 = 420;
 const NAME_WIDTH: i32 = 40;
 const CELL_MAX: i32 = 30;
 const ROW_MAX: i32 = 44;
-/// What the lines below the cells take.
+/// Height of the caption.
 const BELOW: i32 = 64;
-/// A smaller cell has no room for a number.
+/// Minimum cell size that fits a label.
 const NUMBERED: i32 = 13;
 
-/// Where a cell was and where it is.
+/// The previous and current node of a shard or key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Cell {
-    /// None for one that was not there.
+    /// `None` for a new cell.
     pub before: Option<u16>,
     pub after: u16,
 }
 
 impl Cell {
-    /// Whether it was elsewhere.
+    /// Returns whether the cell changed node.
     pub fn is_moved(self) -> bool {
         self.before.is_some_and(|before| before != self.after)
     }
 }
 
-/// A name or a number.
+/// A positioned label.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Text {
     x: i32,
@@ -46,11 +46,11 @@ struct Text {
     text: String,
 }
 
-/// Cells as they are drawn.
+/// The view model of the shard grid.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CellMapVm {
     height: i32,
-    /// The cells of each look as one path.
+    /// One path per colour.
     fills: Vec<(usize, String)>,
     moved: String,
     selected: String,
@@ -58,7 +58,7 @@ pub struct CellMapVm {
     numbers: Vec<Text>,
 }
 
-/// Lays cells out. `nodes` are all that had cells or have some, in order; at most [`CELLS_MAX`] cells are drawn.
+/// Lays out at most [`CELLS_MAX`] cells. `nodes` lists, in order, every node that has or had cells.
 pub fn cell_map(cells: &[Cell], nodes: &[u16], selected: Option<usize>) -> CellMapVm {
     let cells = &cells[..cells.len().min(CELLS_MAX)];
     let has_rows = nodes.len() <= ROWS_MAX;
@@ -96,7 +96,7 @@ struct Place {
 }
 
 impl Place {
-    /// Its outline, so far within its edge.
+    /// Returns the outline as path data, inset by `inset`.
     fn path(self, within: i32) -> String {
         let (width, height) = ((self.width - 2 * within).max(1), (self.height - 2 * within).max(1));
         format!("M{} {}h{width}v{height}h-{width}z", self.x + within, self.y + within)
@@ -115,7 +115,7 @@ fn name(row: i32, at: usize, node: u16) -> Text {
     Text { x: NAME_WIDTH - 8, y: row * at as i32 + row / 2 + 4, text: letters(node) }
 }
 
-/// A row for each node.
+/// Places the cells in one row per node.
 fn in_rows(cells: &[Cell], nodes: &[u16]) -> Vec<Place> {
     let mut counts = vec![0; nodes.len()];
     let spots: Vec<(usize, i32)> = cells
@@ -138,7 +138,7 @@ fn in_rows(cells: &[Cell], nodes: &[u16]) -> Vec<Place> {
     spots.into_iter().map(place).collect()
 }
 
-/// Line by line, as a square.
+/// Places the cells in reading order in a square.
 fn in_order(cells: &[Cell]) -> Vec<Place> {
     let n_columns = (1..).find(|n| n * n >= cells.len()).unwrap_or(1).max(1) as i32;
     let size = (WIDTH / n_columns).min(CELL_MAX);
@@ -146,17 +146,18 @@ fn in_order(cells: &[Cell]) -> Vec<Place> {
     (0..cells.len() as i32).map(place).collect()
 }
 
-/// What stands below the cells, where nothing else on the page says it.
+/// The caption below the grid, for pages that have no other legend.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MapCaption {
-    /// How many moved.
+    /// Text that says how many cells moved.
     pub total: String,
-    /// What a cell with a frame and the letter `A` is, and one with a frame alone.
+    /// Legend text for an outlined cell labelled `A`.
     pub from_a: String,
+    /// Legend text for an outlined cell without a label.
     pub moved: String,
 }
 
-/// The picture; `label` says it in a sentence.
+/// Renders the grid. `label` is its text alternative.
 pub fn picture(vm: &CellMapVm, label: String, below: Option<&MapCaption>) -> Html {
     let fill = |(at, (look, path)): (usize, &(usize, String))| {
         html! { <path key={at} class={format!("cell look-{look}")} d={path.clone()} /> }
@@ -180,7 +181,7 @@ pub fn picture(vm: &CellMapVm, label: String, below: Option<&MapCaption>) -> Htm
     }
 }
 
-/// The total, and how to read a cell that moved.
+/// Renders the total and the legend for a moved cell.
 fn legend(vm: &CellMapVm, below: &MapCaption) -> Html {
     let has_letters = !vm.numbers.is_empty();
     let y = vm.height + 28;

@@ -1,4 +1,4 @@
-//! What the pictures of a run say: labels, and sentences about any run, whatever its protocol.
+//! UI strings of the shared visualisations: labels, and protocol-independent descriptions of a run.
 
 use faultline_model::history::{Operation, Outcome};
 use faultline_model::ids::{Endpoint, MessageId};
@@ -72,7 +72,7 @@ pub const HOLDS_NOTHING: &str = "nothing";
 
 pub const SHOW_ME: &str = "Show me";
 pub const AT_THE_END: &str = "At the end of this run:";
-/// How many promises were kept: `5 promises kept`.
+/// Formats the number of guarantees that hold.
 pub fn all_kept(n: usize) -> String {
     match n {
         0 => "No promise was tested".to_owned(),
@@ -81,7 +81,7 @@ pub fn all_kept(n: usize) -> String {
     }
 }
 
-/// How many were broken.
+/// Formats the number of violated guarantees.
 pub fn some_broken(n: usize) -> String {
     if n == 1 { "1 promise broken".to_owned() } else { format!("{n} promises broken") }
 }
@@ -97,7 +97,7 @@ pub const NO_STEPS: &str = "No steps: nothing happens in this run.";
 pub const GO_THERE: &str = "Go there";
 pub const REMOVE: &str = "Remove";
 
-/// What the control for people's own keys says.
+/// UI strings of the key import field.
 pub mod own_keys {
     pub const FIELD: &str = "Your own keys";
     pub const FIELD_HINT: &str = "One key per line, or a table with commas: key, reads, writes, bytes.";
@@ -112,10 +112,10 @@ pub mod own_keys {
     pub const BAD_HEAD: [&str; 3] = ["Line", "Row", "What is wrong, and how to fix it"];
 }
 
-/// Who the clients are in pictures and stories, by number.
+/// Display names of the clients, by number.
 const PEOPLE: [&str; 10] = ["Ana", "Ben", "Cleo", "Dev", "Eva", "Finn", "Gita", "Hugo", "Iris", "Jon"];
 
-/// What a client or a server is called in pictures and stories: `Ana`, `A`.
+/// Returns the display name of a client or server: `Ana`, `A`.
 pub fn called(endpoint: Endpoint) -> String {
     match endpoint {
         Endpoint::Client(client) => PEOPLE[usize::from(client) % PEOPLE.len()].to_owned(),
@@ -123,12 +123,12 @@ pub fn called(endpoint: Endpoint) -> String {
     }
 }
 
-/// Runs of such a length are told in seconds.
+/// Times from this one on are shown in seconds.
 const LONG: Tick = Tick(20_000_000);
-/// Longer ones in minutes, hours or days.
+/// Times from this one on are shown in minutes, hours or days.
 const HOURS: Tick = Tick(20 * Tick::MINUTE.0);
 
-/// A time: `12.5 ms`, `20.5 s`.
+/// Formats a time: `12.5 ms`, `20.5 s`.
 pub fn at(at: Tick) -> String {
     match at {
         at if at < LONG => format!("{} ms", ms(at)),
@@ -140,7 +140,7 @@ pub fn at(at: Tick) -> String {
     }
 }
 
-/// A tenth of the unit in which a long time is told, in microseconds, and the unit's name.
+/// Returns a tenth of the display unit for a long time, in microseconds, and the unit's name.
 fn tenth_of(time: Tick) -> (u64, &'static str) {
     match time.0 {
         ..=10_800_000_000 => (Tick::MINUTE.0 / 10, "min"),
@@ -149,12 +149,12 @@ fn tenth_of(time: Tick) -> (u64, &'static str) {
     }
 }
 
-/// A time to be read, not to be copied: of three digits or more, without the small parts of a millisecond.
+/// Formats a time for display, rounded to 0.1 ms from 10 ms on.
 pub fn about(time: Tick) -> String {
     at(if time.0 < 10_000 { time } else { Tick((time.0 + 50) / 100 * 100) })
 }
 
-/// A time for an eye that follows it: always with so many places that the text does not jump.
+/// Formats the playhead position with a fixed number of decimals, so that the text does not jitter during playback.
 pub fn place(at: Tick, end: Tick) -> String {
     let (unit, places, name) = match end.0 {
         ..20_000 => (10, 2, "ms"),
@@ -172,7 +172,7 @@ pub fn place(at: Tick, end: Tick) -> String {
     format!("{} of {} {name}", shown(at), shown(end))
 }
 
-/// Where the playhead is and what happens there: `12.5 ms: A tells B: store x=7`.
+/// Describes the playhead's time and the latest event: `12.5 ms: A tells B: save x=7`.
 pub fn here(film: &Film, now: Tick) -> String {
     match film.newest(now) {
         Some(event) => format!("{}: {}", about(now), plainly(film.recording(), event)),
@@ -180,17 +180,17 @@ pub fn here(film: &Film, now: Tick) -> String {
     }
 }
 
-/// A speed: `5 ms per second`.
+/// Formats a playback speed: `5 ms per second`.
 pub fn speed(us: u64) -> String {
     format!("{} ms per second", ms(Tick(us)))
 }
 
-/// The name of a site, by its place.
+/// Returns the name of a site from its index.
 pub fn site(at: usize) -> String {
     format!("Data centre {}", at + 1)
 }
 
-/// Whether a replica is up and what else steps did to it: `up, 30 ms slow`.
+/// Describes a replica's status and faults: `up, 30 ms slow`.
 pub fn replica_state(state: &ReplicaState) -> String {
     let mut text = if state.is_up { "up" } else { DOWN }.to_owned();
     text.extend(state.term.map(|term| format!(", {}", leader(term))));
@@ -201,18 +201,18 @@ pub fn replica_state(state: &ReplicaState) -> String {
     text
 }
 
-/// What a replica is that leads: `leader, term 2`.
+/// Describes a leader: `leader, term 2`.
 pub fn leader(term: u16) -> String {
     format!("leader, term {term}")
 }
 
-/// The same in the picture.
+/// Label of a leader in the cluster view.
 pub const LEADER: &str = "leader";
 
-/// The same beside the name, where there is no room for more.
+/// Short form of [`LEADER`], shown next to the name on small cards.
 pub const LEADS: &str = "leads";
 
-/// What else steps did to a replica: `30 ms slow`, `clock 50 ms behind`.
+/// Describes a replica's slowness and clock skew: `30 ms slow`, `clock 50 ms behind`.
 pub fn troubles(state: &ReplicaState) -> Vec<String> {
     let mut troubles = Vec::new();
     if state.slow > Tick::ZERO {
@@ -225,7 +225,7 @@ pub fn troubles(state: &ReplicaState) -> Vec<String> {
     troubles
 }
 
-/// Names with commas: `r0, r1`.
+/// Joins names with commas: `r0, r1`.
 pub fn list(names: impl Iterator<Item = String>) -> String {
     let mut text = String::new();
     for name in names {
@@ -237,10 +237,10 @@ pub fn list(names: impl Iterator<Item = String>) -> String {
     text
 }
 
-/// How many messages are named in [`summary`].
+/// Maximum number of messages listed in [`summary`].
 const NAMED_MAX: usize = 4;
 
-/// The picture of a cluster in words: who is up, what is cut and held, what is on its way.
+/// Returns the text alternative of a cluster view: replica status, partitions, held messages and messages in flight.
 pub fn summary(film: &Film, state: &ClusterState, now: Tick) -> String {
     let replicas = |is_up: bool| {
         let like = (0..).zip(&state.replicas).filter(move |(_, replica)| replica.is_up == is_up);
@@ -275,13 +275,13 @@ pub fn summary(film: &Film, state: &ClusterState, now: Tick) -> String {
     text
 }
 
-/// A message with its way: `r0 → r1 Store x=7`.
+/// Describes a message with its sender and receiver: `r0 → r1 Store x=7`.
 pub fn flight(film: &Film, message: MessageId) -> String {
     let journey = film.recording().journey(message);
     format!("{} → {} {}", journey.from, journey.to, film.recording().label(message))
 }
 
-/// How a message fared, after its way and its label.
+/// Describes a message's delivery status.
 pub fn fate(journey: &Journey) -> String {
     let ended = ms(journey.ended.unwrap_or(journey.due));
     match journey.fate {
@@ -295,7 +295,7 @@ pub fn fate(journey: &Journey) -> String {
     }
 }
 
-/// What a client was told, in a word or two: `done`, or the values that it read.
+/// Formats a client's result: `done`, or the values read.
 pub fn answer(operation: &Operation) -> String {
     match &operation.outcome {
         Outcome::Done(_) if operation.action.is_write() => "done".into(),
@@ -303,7 +303,7 @@ pub fn answer(operation: &Operation) -> String {
     }
 }
 
-/// What an endpoint is: `replica r0`.
+/// Formats an endpoint with its display name and id: `Server A (r0)`.
 pub fn endpoint(endpoint: Endpoint) -> String {
     match endpoint {
         Endpoint::Replica(_) => format!("Server {} ({endpoint})", called(endpoint)),
@@ -311,84 +311,84 @@ pub fn endpoint(endpoint: Endpoint) -> String {
     }
 }
 
-/// A button's text.
+/// Returns the label of the button that slows a replica down.
 pub fn slow_down(by: Tick) -> String {
     format!("Slow down by {} ms", ms(by))
 }
 
-/// A button's text.
+/// Returns the label of the button that skews a replica's clock.
 pub fn set_clock(skew_us: i64) -> String {
     let way = if skew_us < 0 { "back" } else { "forward" };
     format!("Set the clock {way} {} ms", ms(Tick(skew_us.unsigned_abs())))
 }
 
-/// A button's text: an operation of that client at this replica.
+/// Returns the label of the button that sends a client's request to the selected replica.
 pub fn ask_here(label: &str, client: u8) -> String {
     format!("{label} here ({})", called(Endpoint::Client(client)))
 }
 
-/// A button's text.
+/// Returns the label of the button that partitions one direction of a link.
 pub fn cut_way(from: Endpoint, to: Endpoint) -> String {
     format!("Cut only {} → {}", called(from), called(to))
 }
 
-/// A button's text.
+/// Returns the label of the button that holds messages in one direction.
 pub fn hold_way(from: Endpoint, to: Endpoint) -> String {
     format!("Hold back {} → {}", called(from), called(to))
 }
 
-/// A button's text.
+/// Returns the label of the button that releases messages in one direction.
 pub fn release_way(from: Endpoint, to: Endpoint) -> String {
     format!("Release {} → {}", called(from), called(to))
 }
 
-/// A button that says on which side an endpoint stands, and moves it to the other.
+/// Returns the label of the button that moves an endpoint to the other side of a partition.
 pub fn on_side(endpoint: Endpoint, is_b: bool) -> String {
     let (own, other) = if is_b { ("2", "1") } else { ("1", "2") };
     format!("{} {own}, move to side {other}", called(endpoint))
 }
 
-/// A message that is not in flight at the playhead.
+/// Describes a message that is not in flight at the playhead.
 pub fn gone(film: &Film, message: MessageId) -> String {
     format!("{} (not in flight now)", flight(film, message))
 }
 
-/// A button that goes to lines of the log that are not shown.
+/// Returns the label of the button that seeks to earlier log lines.
 pub fn earlier(n: usize) -> String {
     format!("{n} earlier")
 }
 
-/// A button that goes to lines of the log that are not shown.
+/// Returns the label of the button that seeks to later log lines.
 pub fn later(n: usize) -> String {
     format!("{n} later")
 }
 
-/// A button's whole name.
+/// Returns the accessible name of a verdict's "Show me" button.
 pub fn show(name: &str, place: Tick) -> String {
     format!("{SHOW_ME}: {name}, at {}", at(place))
 }
 
-/// A button's whole name.
+/// Returns the accessible name of a step's seek button.
 pub fn go_to_step(step: &str) -> String {
     format!("{GO_THERE}: {step}")
 }
 
-/// A button's whole name.
+/// Returns the accessible name of a step's remove button.
 pub fn remove_step(step: &str) -> String {
     format!("{REMOVE} {step}")
 }
 
-/// What is wrong with a line of the steps.
+/// Formats a parse error in the steps.
 pub fn bad_step(bad: &BadStep) -> String {
     format!("Line {}: {}", bad.line, bad.error)
 }
 
-/// What is not shown of the faults.
+/// Formats the number of errors that are not listed.
 pub fn more_faults(n: usize) -> String {
     format!("and {n} more")
 }
 
-/// The space-time diagram in a sentence; the log tells it in full.
+/// Returns the text alternative of a space-time diagram. The event log has the details.
 pub fn space_time(film: &Film, picture: &SpaceTime) -> String {
     let (window, recording) = (picture.window, film.recording());
     let n_lost = picture.arrows.iter().filter(|arrow| arrow.end == End::Lost).count();
@@ -404,17 +404,17 @@ pub fn space_time(film: &Film, picture: &SpaceTime) -> String {
     )
 }
 
-/// A value with its interval: `99.2 (98.9 to 99.4)`.
+/// Formats a value with its interval: `99.2 (98.9 to 99.4)`.
 pub fn with_band(value: &str, low: &str, high: &str) -> String {
     format!("{value} ({low} to {high})")
 }
 
-/// What a card has no room for.
+/// Formats the number of lines that do not fit on a card.
 pub fn more(n: usize) -> String {
     format!("+ {n} more")
 }
 
-/// A part's name, and of which run it is if there are several: `Event log, CP`.
+/// Appends the system's name to a label, if there are several systems: `Event log, CP`.
 pub fn of(part: &str, run: &str) -> String {
     if run.is_empty() { part.to_owned() } else { format!("{part}, {run}") }
 }

@@ -1,4 +1,4 @@
-//! A run made by hand, for the tests of the pictures: they know no protocol.
+//! A builder of fake traces, for testing visualisations without a protocol.
 
 use std::rc::Rc;
 
@@ -10,7 +10,7 @@ use faultline_model::trace::{Event, EventKind, Fate, Journey, Recording};
 
 use super::playback::trace_index::Film;
 
-/// Times are in milliseconds.
+/// A [`Recording`] that is built event by event. Times are in milliseconds.
 #[derive(Debug, Clone, Default)]
 pub struct ByHand {
     events: Vec<Event>,
@@ -22,13 +22,13 @@ pub struct ByHand {
     n_clients: u8,
 }
 
-/// A time.
+/// Converts milliseconds to a [`Tick`].
 pub fn ms(ms: u64) -> Tick {
     Tick(ms * 1_000)
 }
 
 impl ByHand {
-    /// A run in which these steps happen and nothing else does.
+    /// Creates a trace that contains only these steps.
     pub fn new(n_replicas: u8, n_clients: u8, steps: &str) -> ByHand {
         let (steps, bad) = parse_steps(steps);
         assert_eq!(bad, []);
@@ -44,7 +44,8 @@ impl ByHand {
         self.events.insert(place, Event { at, what: kind });
     }
 
-    /// A message from `r0 > r1`, sent and due at these times, with its fate and when that came.
+    /// Adds a message on a route such as `r0 > r1`, with its send and due times, its delivery status and when that was
+    /// reached.
     pub fn message(
         mut self,
         way: &str,
@@ -70,7 +71,7 @@ impl ByHand {
         self
     }
 
-    /// A read of `x` by a client, which saw 7, or got no answer.
+    /// Adds a client's read of `x`, which returns 7 or stays pending.
     pub fn read(mut self, client: u8, invoked: u64, returned: Option<u64>) -> ByHand {
         let id = OpId(self.operations.len() as u32);
         let seen = Seen { value: Value::Number(7), write: id };
@@ -93,7 +94,7 @@ impl ByHand {
         self
     }
 
-    /// The run, ready to be shown.
+    /// Builds the trace index.
     pub fn film(self) -> Rc<Film> {
         Film::of(Rc::new(self))
     }
@@ -150,7 +151,8 @@ impl Recording for ByHand {
     }
 }
 
-/// A small run in which a message arrives, one is lost at once, one on arrival, one waits, and one does so for ever.
+/// Returns a small trace with messages that are delivered, lost at a partition, lost on arrival, held and released, and
+/// held for ever.
 pub fn small_run() -> ByHand {
     ByHand::new(3, 2, "0 hold r1 > r0;2 partition r0 c0 | r2;5 crash r2;9 release;10 restart r2;11 heal")
         .message("c0 > r0", "read x", (0, 1), Fate::Delivered, Some(1))

@@ -1,4 +1,4 @@
-//! Verdicts about a run: what was promised, whether it holds, and where one can see it.
+//! Verdict lists: each checked property, whether it holds, and a button that seeks to its violation.
 
 use faultline_model::tick::Tick;
 use yew::prelude::*;
@@ -7,35 +7,35 @@ use super::playback::Playhead;
 use super::strings;
 use crate::ui::widgets::changing;
 
-/// A verdict.
+/// The view model of one verdict.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct VerdictLine {
     /// The property, such as `No stale read`.
     pub name: String,
     pub standing: Standing,
-    /// Why, in a sentence.
+    /// A one-sentence explanation.
     pub sentence: String,
-    /// Where the run shows it.
+    /// The time of the violation.
     pub show_at: Option<Tick>,
 }
 
-/// How a promise came off in a run.
+/// The result of checking a property in one run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Standing {
     Kept,
     Broken,
-    /// Nothing happened that could have broken it.
+    /// Nothing in the run could have violated the property.
     NotTested,
-    /// The check gave up.
+    /// The checker gave up.
     Undecided,
 }
 
-/// The verdicts in a line that unfolds.
+/// Renders the verdicts as a collapsible summary.
 pub fn folded_verdicts(lines: &[VerdictLine], playhead: &Playhead) -> Html {
     folded_with(lines, playhead, &|_| Html::default())
 }
 
-/// The same with `more` in each verdict, by its place.
+/// Like [`collapsible_verdicts`], and appends `more(index)` to each verdict.
 pub fn folded_with(lines: &[VerdictLine], playhead: &Playhead, more: &dyn Fn(usize) -> Html) -> Html {
     let count = |standing: Standing| lines.iter().filter(|line| line.standing == standing).count();
     let (class, sign, headline) = match count(Standing::Broken) {
@@ -53,12 +53,12 @@ pub fn folded_with(lines: &[VerdictLine], playhead: &Playhead, more: &dyn Fn(usi
     }
 }
 
-/// The verdicts, each with its sign, its word and the way to where it shows.
+/// Renders the verdicts as a list.
 pub fn verdicts(lines: &[VerdictLine], playhead: &Playhead) -> Html {
     verdicts_with(lines, playhead, &|_| Html::default())
 }
 
-/// The same with `more` in each, by its place.
+/// Like [`verdicts`], and appends `more(index)` to each verdict.
 pub fn verdicts_with(lines: &[VerdictLine], playhead: &Playhead, more: &dyn Fn(usize) -> Html) -> Html {
     html! {
         <>

@@ -1,4 +1,4 @@
-//! What a reader did, and what is broken by it.
+//! User actions in a live run (injected faults and setting changes), and the fault state that results from them.
 
 use faultline_model::ids::Endpoint;
 use faultline_model::network::each;
@@ -10,7 +10,7 @@ use super::messages::end;
 use super::view_model::End;
 use crate::lab_kit::sim::scenario::Scripted;
 
-/// Something that a reader did.
+/// A timed user action.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Deed {
     pub at: Tick,
@@ -20,11 +20,11 @@ pub struct Deed {
 #[derive(Debug, Clone, PartialEq)]
 pub enum What {
     Step(Action),
-    /// A setting has this value since then.
+    /// A setting change: its key and new value.
     Set(&'static str, String),
 }
 
-/// What a reader did, by time.
+/// Returns the user actions in a configuration, sorted by time.
 pub fn deeds_of<C: Scripted>(config: &C) -> Vec<Deed> {
     let script = config.script();
     let steps = script.steps.iter().map(|step| Deed { at: step.at, what: What::Step(step.deed.clone()) });
@@ -35,7 +35,7 @@ pub fn deeds_of<C: Scripted>(config: &C) -> Vec<Deed> {
     deeds
 }
 
-/// The client or the replica of the simulator.
+/// Converts a participant to the simulator's endpoint.
 pub fn endpoint(end: End) -> Endpoint {
     match end {
         End::Person(person) => Endpoint::Client(person),
@@ -43,7 +43,7 @@ pub fn endpoint(end: End) -> Endpoint {
     }
 }
 
-/// What was done to the cluster by a time.
+/// Returns the simulator actions up to and including `until`.
 fn actions(deeds: &[Deed], until: Tick) -> impl DoubleEndedIterator<Item = &Action> {
     deeds.iter().filter(move |deed| deed.at <= until).filter_map(|deed| match &deed.what {
         What::Step(action) => Some(action),
@@ -51,7 +51,7 @@ fn actions(deeds: &[Deed], until: Tick) -> impl DoubleEndedIterator<Item = &Acti
     })
 }
 
-/// Whether the cable between two is cut at a time.
+/// Returns whether the link between `a` and `b` is partitioned at `at`.
 pub fn is_cut(deeds: &[Deed], at: Tick, a: End, b: End) -> bool {
     let pair = (endpoint(a), endpoint(b));
     let is_meant = |links: &Links| {
@@ -68,14 +68,14 @@ pub fn is_cut(deeds: &[Deed], at: Tick, a: End, b: End) -> bool {
     last.unwrap_or(false)
 }
 
-/// Whether the first of these links is cut at a time.
+/// Returns whether the first of `links` is partitioned at `at`.
 pub fn is_divided(deeds: &[Deed], at: Tick, links: &Links) -> bool {
     let mut first = None;
     each(links, &mut |from, to| first = first.or(Some((from, to))));
     first.is_some_and(|(a, b)| is_cut(deeds, at, end(a), end(b)))
 }
 
-/// What a reader did, in a sentence.
+/// Describes a user action in a sentence.
 pub fn deed_sentence(action: &Action) -> String {
     let server = |server: &u8| name(End::Server(*server));
     let cable = |links| {
@@ -112,7 +112,7 @@ pub fn deed_sentence(action: &Action) -> String {
     }
 }
 
-/// Servers by name: `A, B and C`.
+/// Formats a list of servers: `A, B and C`.
 pub fn list(servers: &[u8]) -> String {
     let names: Vec<&str> = servers.iter().map(|server| name(End::Server(*server))).collect();
     match names.split_last() {
@@ -122,7 +122,7 @@ pub fn list(servers: &[u8]) -> String {
     }
 }
 
-/// What else was done to a server by a time, in a word or two for its box.
+/// Returns short labels for a server's other faults at `at`: slowness and clock skew.
 pub fn troubles(deeds: &[Deed], at: Tick, server: u8) -> Vec<String> {
     let slow = actions(deeds, at).rev().find_map(|action| match action {
         Action::Slow(slow, by) if *slow == server => Some(*by > Tick::ZERO),
@@ -137,7 +137,7 @@ pub fn troubles(deeds: &[Deed], at: Tick, server: u8) -> Vec<String> {
     slow.into_iter().chain(skew.filter(|by| *by != 0).map(clock)).collect()
 }
 
-/// Whether it breaks something.
+/// Returns whether the action injects a fault, as opposed to repairing one.
 pub fn hurts(action: &Action) -> bool {
     match action {
         Action::Crash(_) | Action::Partition(_) => true,

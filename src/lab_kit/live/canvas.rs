@@ -1,5 +1,5 @@
-//! The pictures of a living run, each with what can be pressed in it. What stands in them is drawn again only when
-//! something happens; messages move with every frame.
+//! The interactive cluster views of a live run. Static elements are memoised and re-render only when the state changes;
+//! messages re-render on every animation frame.
 
 use std::rc::Rc;
 
@@ -17,7 +17,7 @@ use crate::ui::memo::same;
 use crate::ui::widgets::changing;
 
 impl Sheet {
-    /// All pictures, side by side.
+    /// Renders one cluster view per system, side by side.
     pub fn pictures(&self) -> Html {
         let panels = self.played.record.panels.iter().zip(&self.boards).enumerate();
         html! {
@@ -60,7 +60,7 @@ impl Sheet {
         }
     }
 
-    /// The buttons above the picture, which stay as they are while it moves.
+    /// Renders the hit targets over the drawing. They are memoised, so animation does not touch them.
     fn hands(&self, place: usize, things: Vec<Thing>, board: &Rc<Board>) -> Html {
         let (on_deed, turner) = (self.on_deed.clone(), self.turner.clone());
         let invitation = self.words.invite;
@@ -80,7 +80,7 @@ impl Sheet {
             let is_first = |thing: &Thing| matches!(thing.target, Target::Server(_) | Target::Divide);
             let first = things.iter().position(is_first).unwrap_or(0);
             let asked = is_invited.then_some(invitation.0);
-            // The invitation has a place of its own: what is focused beside it must not be drawn anew when it goes.
+            // The prompt has its own group, so that removing it does not recreate the focused button.
             html! {
                 <g>
                     { hit_targets::buttons(things, board, first, asked, &on_press) }
@@ -91,7 +91,7 @@ impl Sheet {
     }
 }
 
-/// The words beside what is best pressed first.
+/// Renders the prompt next to the target that the user should try first.
 fn invite(things: &[Thing], board: &Board, (target, words): (Target, &'static str)) -> Html {
     let Some(Thing { at: (x, y), .. }) = things.iter().find(|thing| thing.target == target) else {
         return Html::default();

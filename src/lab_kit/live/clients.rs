@@ -1,4 +1,5 @@
-//! What people said and felt, read off a run's operations: the same in every lab in which they write and read.
+//! Derives client results and speech bubbles from a run's operation history. Shared by all labs whose clients write and
+//! read.
 
 use faultline_model::history::{Command, Operation, Outcome, Value};
 use faultline_model::network::NetworkSetup;
@@ -8,7 +9,7 @@ use faultline_model::world::{EVENTS_MAX, Setup};
 use super::draw::name;
 use super::view_model::{Card, Draft, End, Feeling, Felt, Look, Mood, Second, Speech, Track};
 
-/// A lab's cluster with so many people. Their messages take `delay`, and they wait for an answer as long as `patience`.
+/// Adds `n_clients` clients to a setup, with the given message delay and client timeout.
 pub fn with_people(setup: Setup, n_people: u8, delay: Tick, patience: Tick) -> Setup {
     Setup {
         n_clients: n_people,
@@ -19,23 +20,23 @@ pub fn with_people(setup: Setup, n_people: u8, delay: Tick, patience: Tick) -> S
     }
 }
 
-/// A request with what came of it.
+/// A completed client operation and its status.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Heard {
-    /// The place of the operation.
+    /// Index into the run's operations.
     pub op: usize,
     pub person: u8,
     pub is_read: bool,
-    /// What was written or read: two values where they conflict.
+    /// The value written or read. A read of conflicting values has two.
     pub values: [Option<i64>; 2],
-    /// The newest value that had been confirmed before it was asked for.
+    /// The newest value acknowledged before this operation was invoked.
     pub newest: i64,
     pub feeling: Feeling,
 }
 
-/// All of them.
+/// Everything the clients observed in a run.
 pub struct People {
-    /// As long as `felt`, and in its order.
+    /// Parallel to `results`.
     pub heard: Vec<Heard>,
     pub felt: Vec<Felt>,
     pub says: Vec<Track<Speech>>,
@@ -48,8 +49,10 @@ impl Heard {
     }
 }
 
-/// What so many people said and felt. Each has a row of the strip; `gone` says when it turned out that a write is gone
-/// which was confirmed.
+/// Builds the client history from a run's operations.
+///
+/// `row` maps a client to its row in the history chart. `lost_at` returns when an acknowledged write, given by its
+/// index, was found to be lost.
 pub fn listen(
     operations: &[Operation],
     n_people: u8,
@@ -119,7 +122,7 @@ pub fn listen(
     People { heard, felt, says: draft.speeches(n_people), newest }
 }
 
-/// What somebody says to an answer, and how the mark is called.
+/// Returns the client's speech bubble for a response, and the caption of its mark in the history chart.
 fn answer(heard: &Heard) -> (Speech, String) {
     let (who, value) = (name(End::Person(heard.person)), heard.value());
     let card = |value| Card { value, look: Look::New };
@@ -142,7 +145,7 @@ fn answer(heard: &Heard) -> (Speech, String) {
     }
 }
 
-/// The sentence for labs in which people write and read.
+/// Summarises the most recent reads and writes as sentence fragments, each flagged if it reports an anomaly.
 pub fn reads_and_writes(felt: &[Felt], now: Tick) -> Vec<(String, bool)> {
     const LATELY: usize = 20;
     let lately = |is_read: bool| felt.iter().rev().filter(move |felt| felt.is_read == is_read).take(LATELY);

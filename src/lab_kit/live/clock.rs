@@ -1,6 +1,6 @@
-//! The time of a living run: it passes as long as somebody watches, and can be led back to any moment.
+//! The live-mode clock. It advances on animation frames while the page is visible, and can rewind to any earlier time.
 //!
-//! Where the system asks for less motion, nothing moves by itself: each press leads on by a second.
+//! With `prefers-reduced-motion` it never advances by itself; each button press advances it by one second of playback.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -11,54 +11,54 @@ use yew::prelude::*;
 
 use crate::platform::browser;
 
-/// How many microseconds of the run pass in a millisecond.
+/// Simulated microseconds per wall-clock millisecond, at 1× speed.
 const PACE: f64 = 10.0;
-/// The speeds to choose from, as a share of that pace, each with its name.
+/// The selectable speed factors and their labels.
 const SPEEDS: [(f64, &str); 5] = [(0.25, "¼×"), (0.5, "½×"), (1.0, "1×"), (2.0, "2×"), (4.0, "4×")];
-/// The longest time between two frames that counts, in milliseconds: a hidden page does not run ahead.
+/// Cap on the time between two frames, in milliseconds, so that the clock does not jump after the page was hidden.
 const FRAME_MS_MAX: f64 = 100.0;
-/// What one press leads on by where nothing moves by itself.
+/// Simulated time per button press under reduced motion.
 const PRESS: Tick = Tick(10_000);
-/// The latest time of a run, which is that of its last possible step.
+/// The end of a live run: the latest time that a step may have.
 const END: Tick = faultline_model::scenario::AT_MAX;
 
-/// A part of the past that is shown again.
+/// An interval of the past that is being replayed, in microseconds.
 #[derive(Debug, Clone, Copy, PartialEq)]
 struct Past {
     at: f64,
     until: f64,
 }
 
-/// What lives as long as the page.
+/// Clock state that persists across renders.
 #[derive(Default)]
 struct Inner {
-    /// In microseconds.
+    /// Simulated time in microseconds.
     now: Cell<f64>,
     past: Cell<Option<Past>>,
     is_playing: Cell<bool>,
     speed: Cell<usize>,
-    /// How many times as fast as other labs its time passes.
+    /// The lab's speed multiplier; 1 for most labs.
     haste: Cell<f64>,
     last_ms: Cell<Option<f64>>,
     frame: RefCell<Option<AnimationFrame>>,
     update: RefCell<Option<UseForceUpdateHandle>>,
 }
 
-/// The time, as it is in this rendering.
+/// The live-mode clock, as of the current render.
 #[derive(Clone)]
 pub struct Clock {
-    /// How far the run is.
+    /// How far the run has advanced.
     pub now: Tick,
-    /// The moment that is shown, which may be a past one.
+    /// The playhead: the time on display, which is before `now` while rewound.
     pub at: Tick,
     pub is_past: bool,
     pub is_playing: bool,
-    /// Whether nothing moves by itself.
+    /// Whether the user prefers reduced motion.
     pub is_still: bool,
     inner: Rc<Inner>,
 }
 
-/// A time that passes from the beginning on, so many times as fast as people need it.
+/// Starts a clock at `start`, rewound to `past` if given. `time_scale` multiplies its speed.
 #[hook]
 pub fn use_clock(begin: Tick, past: Option<Tick>, haste: u64) -> Clock {
     let inner = use_memo((), |()| {
@@ -81,7 +81,7 @@ pub fn use_clock(begin: Tick, past: Option<Tick>, haste: u64) -> Clock {
     Clock::of(&inner)
 }
 
-/// Asks the browser for the next frame, as long as there is anything to move.
+/// Runs the animation loop until the clock is dropped.
 fn ask_for_frame(inner: &Rc<Inner>) {
     let clock = Rc::downgrade(inner);
     let frame = request_animation_frame(move |ms| {
@@ -96,7 +96,7 @@ fn ask_for_frame(inner: &Rc<Inner>) {
 }
 
 impl Inner {
-    /// Lets so many microseconds pass; whether anything moved.
+    /// Advances by `us` microseconds. Returns whether the playhead moved.
     fn pass(&self, us: f64) -> bool {
         match self.past.get() {
             Some(Past { at, until }) if at < until => {
@@ -132,43 +132,43 @@ impl Clock {
         }
     }
 
-    /// The time as it is now; it moves between renderings.
+    /// Returns the current state, which may be newer than the last render.
     pub fn latest(&self) -> Clock {
         Clock::of(&self.inner)
     }
 
-    /// Shows the moment again, with what is known by now.
+    /// Forces a re-render without moving the playhead.
     pub fn redraw(&self) {
         self.inner.redraw();
     }
 
-    /// The run is this far, and goes on from there.
+    /// Sets the run's time and ends any rewind.
     pub fn set(&self, now: Tick) {
         self.inner.now.set(now.0 as f64);
         self.inner.past.set(None);
         self.inner.redraw();
     }
 
-    /// Goes on if it stood, and nothing forbids motion.
+    /// Resumes playback, unless the user prefers reduced motion.
     pub fn go_on(&self) {
         self.inner.is_playing.set(!self.is_still);
     }
 
-    /// Shows a part of the past again, and stands at its end.
+    /// Replays the interval from `from` to `until` and stops at its end.
     pub fn visit(&self, from: Tick, until: Tick) {
         let from = if self.is_still { until } else { from };
         self.inner.past.set(Some(Past { at: from.0 as f64, until: until.0 as f64 }));
         self.inner.redraw();
     }
 
-    /// Back to where the run is.
+    /// Ends the rewind and resumes playback.
     pub fn return_to_now(&self) {
         self.inner.past.set(None);
         self.go_on();
         self.inner.redraw();
     }
 
-    /// Plays or pauses; leads on by a second where nothing moves by itself.
+    /// Toggles play and pause, or ends a rewind. Under reduced motion, advances by one manual step.
     pub fn toggle(&self) {
         match (self.inner.past.get(), self.is_still) {
             (Some(_), _) => return self.return_to_now(),
@@ -181,13 +181,13 @@ impl Clock {
         self.inner.redraw();
     }
 
-    /// Stands, a little later.
+    /// Pauses at `at`.
     pub fn step_to(&self, at: Tick) {
         self.inner.is_playing.set(false);
         self.set(at);
     }
 
-    /// Goes faster or slower, as far as that is possible.
+    /// Selects the next faster or slower speed, if there is one.
     pub fn change_speed(&self, is_faster: bool) {
         let speed = self.inner.speed.get();
         let next = if is_faster { speed + 1 } else { speed.saturating_sub(1) };
@@ -195,7 +195,7 @@ impl Clock {
         self.inner.redraw();
     }
 
-    /// The speed's name.
+    /// Returns the label of the current speed.
     pub fn speed(&self) -> &'static str {
         SPEEDS[self.inner.speed.get()].1
     }

@@ -1,4 +1,4 @@
-//! What a reader does becomes a part of the run, at the moment that he sees.
+//! Applies a user action (a fault or a setting change) to the live run at the playhead.
 
 use faultline_model::scenario::STEPS_MAX;
 use faultline_model::tick::Tick;
@@ -10,11 +10,11 @@ use crate::lab_kit::setting::Value;
 use crate::lab_kit::sim::live_params::{Change, settled};
 use crate::ui::text_field::Given;
 
-/// Does something at the moment that is shown. In a past moment, a new run begins there.
+/// Applies `change` at the playhead. If the clock is rewound, later actions are discarded and the run forks there.
 pub fn act<C: Living>(session: &Session<C>, clock: &Clock, change: impl FnOnce(&mut C, Tick) + 'static) {
     let Clock { now, at, is_past, .. } = clock.latest();
     let at = next_tenth(at);
-    // Whoever takes it back is where he was.
+    // Record the current time first, so that undo returns to it.
     session.note(move |config| config.script_mut().live.until = Some(now));
     session.change(false, move |config| {
         let script = config.script_mut();
@@ -27,7 +27,7 @@ pub fn act<C: Living>(session: &Session<C>, clock: &Clock, change: impl FnOnce(&
         }
         (script.live.until, script.at) = (Some(at), None);
         change(config, at);
-        // What is shown of a solution may still be to come.
+        // A goal's solution may have actions that still lie in the future.
         let script = config.script_mut();
         script.steps.sort_by_key(|step| step.at);
         script.live.changes.sort_by_key(|change| change.at);
@@ -36,12 +36,12 @@ pub fn act<C: Living>(session: &Session<C>, clock: &Clock, change: impl FnOnce(&
     clock.go_on();
 }
 
-/// The next time of a deed: a tenth of a millisecond.
+/// Rounds up to the next tenth of a millisecond, the resolution of user actions.
 fn next_tenth(at: Tick) -> Tick {
     Tick((at.0 / 100 + 1) * 100)
 }
 
-/// Moves a setting. A drag is one change.
+/// Changes a setting at the playhead. A drag is coalesced into one change.
 pub fn set<C: Living>(
     session: &Session<C>,
     clock: &Clock,

@@ -1,7 +1,8 @@
-//! The picture at a time. Drawing reads the record of the run and changes nothing.
+//! Renders the live view model at a given time as SVG. Pure.
 //!
-//! Square cards are values: solid for the newest, dashed for an older one, outlined for one that is not confirmed yet.
-//! Round marks are words. The jagged line is the one sign for what is broken, in ink; red is left to people.
+//! Square cards are values: solid for the latest, dashed for a stale one, outlined for an unacknowledged one. Circles
+//! are messages without a value. A jagged line in the text colour marks every fault; red is reserved for anomalies that
+//! clients see.
 
 use std::f64::consts::PI;
 use std::rc::Rc;
@@ -17,13 +18,14 @@ use crate::viz::avatar::{self, face};
 use crate::viz::message_style::tenths;
 
 const NAMES: [&str; 9] = ["A", "B", "C", "D", "E", "F", "G", "H", "I"];
-/// For how long a message can be seen at the longest, from its sending.
+/// The longest time for which a message stays visible after it is sent.
 const SEEN_FOR: Tick = Tick(60_000);
-/// How long a lost message falls, and how long it is still there.
+/// Duration of a lost message's falling animation.
 const FALL: Tick = Tick(5_000);
+/// How long a lost message or a reply's trail stays visible.
 const GONE_AFTER: Tick = Tick(12_000);
 
-/// What somebody or something is called.
+/// Returns the display name of a client or server.
 pub fn name(end: End) -> &'static str {
     match end {
         End::Person(person) => ["Ana", "Ben", "Cleo"][usize::from(person.min(2))],
@@ -31,12 +33,12 @@ pub fn name(end: End) -> &'static str {
     }
 }
 
-/// A number of the picture, to the tenth.
+/// Formats an SVG coordinate to one decimal place.
 pub fn n(value: f64) -> String {
     tenths((value * 10.0).round() as i32)
 }
 
-/// The whole picture at a time. `id` names what only this picture has.
+/// Renders the whole cluster at `at`. `id` prefixes SVG ids, and must be unique on the page.
 pub fn everything(panel: &Panel, board: &Rc<Board>, standing: &Standing, at: Tick, id: &str) -> Html {
     html! {
         <>
@@ -47,7 +49,7 @@ pub fn everything(panel: &Panel, board: &Rc<Board>, standing: &Standing, at: Tic
     }
 }
 
-/// What moves all the time: the messages on their way.
+/// Renders the messages in flight.
 pub fn messages(panel: &Panel, board: &Board, at: Tick) -> Html {
     let scale = if board.is_tall { 0.82 } else { 1.05 };
     let shown = panel.around(at, SEEN_FOR).filter_map(|(key, hop)| {
@@ -61,7 +63,7 @@ fn message(hop: &Hop, cable: &Cable, is_back: bool, at: Tick, scale: f64, key: u
     let ends = hop.lost.unwrap_or(hop.due);
     let pen = if hop.is_write { "trail write" } else { "trail" };
     if at >= ends && hop.lost.is_none() {
-        // Replies that an answer was made from stay to be seen for a while.
+        // Replies that contributed to the client's result leave a trail for a while.
         let is_seen = hop.counts && at < ends + GONE_AFTER;
         return is_seen.then(|| html! { <path {key} class="trail done" d={curve(cable.curve)} /> });
     }
@@ -102,7 +104,7 @@ fn sign(sign: Sign, at: Point, scale: f64) -> Html {
     }
 }
 
-/// Cables, towns and servers: what only changes when something happens.
+/// Renders the links, sites and servers, which change only on events.
 pub fn things(board: &Rc<Board>, standing: &Standing, id: &str) -> Html {
     let scale = if board.is_tall { 0.82 } else { 1.05 };
     let line = |(place, cable): (usize, &Cable)| {
@@ -157,7 +159,7 @@ pub fn things(board: &Rc<Board>, standing: &Standing, id: &str) -> Html {
     }
 }
 
-/// What stands beside a server's name, in lines. A wide box on a phone has room for one.
+/// Returns the lines shown next to a server's name. A wide box in the narrow layout fits only one.
 fn notes(server: &Server, frame: Frame, board: &Board) -> Vec<String> {
     if board.is_tall && frame.size.0 > 200.0 && server.notes.len() > 1 {
         return vec![server.notes.join(" · ")];
@@ -171,7 +173,7 @@ fn box_of(place: usize, server: &Server, frame: Frame, board: &Board, id: &str) 
     let (left, right, top, bottom) = (frame.left(), frame.right(), frame.top(), frame.bottom());
     let over = if board.is_tall { 3.0 } else { 4.0 };
     let is_log = board.n_cards > 1;
-    // A long log leaves no room beside the name.
+    // A long log leaves no space next to the name.
     let is_above = !is_log || width < 300.0;
     let is_small = width < 100.0;
     let letters = if is_small { 20.0 } else { (height * 0.37).min(if board.is_tall { 26.0 } else { 36.0 }) };
@@ -221,14 +223,14 @@ fn box_of(place: usize, server: &Server, frame: Frame, board: &Board, id: &str) 
     }
 }
 
-/// What a server holds: one large card, or its log with holes.
+/// Renders a server's data: one large value card, or its log with gaps.
 fn shelf(server: &Server, frame: Frame, board: &Board) -> Html {
     let Frame { at: (x, y), size: (width, height) } = frame;
     if board.n_cards <= 1 {
         let cards: Vec<Card> = server.cards.iter().copied().flatten().collect();
         let is_small = width < 100.0;
         let room = if is_small { 40.0 } else { (height - 18.0).min(54.0) };
-        // Beside the name, and below the dots that lead to more.
+        // Next to the name and below the menu button.
         let at = if is_small { (x, y + 14.0) } else { (x + width * 0.11, y) };
         return match cards[..] {
             [] => html! { <g></g> },
@@ -259,12 +261,12 @@ fn shelf(server: &Server, frame: Frame, board: &Board) -> Html {
     html! { <>{ for server.cards.iter().take(board.n_cards).enumerate().map(place) }</> }
 }
 
-/// What each of them says at a time.
+/// Returns each client's speech bubble at `at`.
 pub fn speeches(panel: &Panel, at: Tick) -> Vec<Speech> {
     panel.says.iter().map(|says| says.at(at).copied().unwrap_or_default()).collect()
 }
 
-/// The people, with what they say.
+/// Renders the clients and their speech bubbles.
 pub fn people(board: &Board, speeches: &[Speech]) -> Html {
     let seats = (0_u8..).zip(&board.people).filter_map(|(person, seat)| Some((person, (*seat)?)));
     html! {
@@ -299,15 +301,15 @@ fn somebody(person: u8, seat: Seat, speech: Speech) -> Html {
     }
 }
 
-/// What a person says: a word, a card, and a second line if something is wrong. The bubble keeps its size, so nothing
-/// jumps.
+/// Renders a speech bubble: text, value cards, and a second line for an anomaly. Its size is fixed to avoid layout
+/// shifts.
 fn bubble(bubble: Bubble, speech: Speech, feels: &'static str) -> Html {
     let Bubble { corner: (x, y), size: (width, height), letters, tail } = bubble;
     let cards: Vec<Card> = speech.cards.iter().copied().flatten().collect();
     let size = letters * if cards.len() > 1 { 1.2 } else { 1.45 };
     let cards_width = size * 1.08 * cards.len() as f64;
     let text_width = speech.text.chars().count() as f64 * letters * 0.52;
-    // Long words shrink: the bubble does not grow.
+    // Shrink long text to fit.
     let shrunk = ((width - 16.0 - cards_width) / text_width).min(1.0);
     let (letters, text_width) = (letters * shrunk, text_width * shrunk);
     let gap = if cards.is_empty() { 0.0 } else { 7.0 };
@@ -336,7 +338,7 @@ fn bubble(bubble: Bubble, speech: Speech, feels: &'static str) -> Html {
     }
 }
 
-/// A rounded box with a tail that points at somebody: below, above or at its left.
+/// Returns the path of a rounded box with a tail that points down, up or left.
 fn outline((x, y): Point, (width, height): Point, (tail_x, tail_y): Point) -> String {
     const R: f64 = 7.0;
     let (right, bottom) = (x + width, y + height);
@@ -382,7 +384,7 @@ fn outline((x, y): Point, (width, height): Point, (tail_x, tail_y): Point) -> St
     )
 }
 
-/// A value.
+/// Renders a value card.
 pub fn card(at: Point, card: Card, size: f64) -> Html {
     let class = match card.look {
         Look::New | Look::Firm => "value",
@@ -400,7 +402,7 @@ pub fn card(at: Point, card: Card, size: f64) -> Html {
     }
 }
 
-/// What is broken.
+/// Renders the jagged line that marks a fault.
 pub fn crack((x, y): Point, scale: f64, turn: f64) -> Html {
     html! {
         <g class="crack" transform={format!("translate({} {}) rotate({}) scale({})", n(x), n(y), n(turn), n(scale))}>
@@ -410,6 +412,7 @@ pub fn crack((x, y): Point, scale: f64, turn: f64) -> Html {
     }
 }
 
+/// Returns the SVG path of a cubic Bézier curve.
 pub fn curve([a, b, c, d]: [Point; 4]) -> String {
     format!("M{} {}C{} {} {} {} {} {}", n(a.0), n(a.1), n(b.0), n(b.1), n(c.0), n(c.1), n(d.0), n(d.1))
 }

@@ -1,4 +1,4 @@
-//! Something to try, beside the picture. Once it is reached, the next one comes.
+//! The side panel that shows the current goal, its hint and the user's progress.
 
 use yew::prelude::*;
 
@@ -10,13 +10,13 @@ const TRY: &str = "Try this";
 const HINT: &str = "Hint";
 const SHOW: &str = "Show me";
 
-/// The goals of a lab, and how far a reader is.
+/// A lab's goals and the user's progress through them.
 pub struct Task {
     pub goals: &'static [Goal],
-    /// What is said at the end.
+    /// Text shown once all goals are solved.
     pub end: &'static str,
     pub n_solved: usize,
-    /// How often the next one was reached.
+    /// Progress towards the current goal's `n_needed`.
     pub n_reached: u32,
     pub is_hinted: bool,
 }
@@ -28,7 +28,7 @@ impl PartialEq for Task {
 }
 
 impl Task {
-    /// `on_show` plays the solution.
+    /// Renders the panel. `on_show` plays the solution.
     pub fn view(&self, turner: &Turner, on_show: &Callback<MouseEvent>) -> Html {
         let Task { goals, n_solved, n_reached, is_hinted, .. } = *self;
         let done = match n_solved {

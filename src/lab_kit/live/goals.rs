@@ -1,4 +1,4 @@
-//! What there is to try.
+//! Live-mode goals: small tasks that the user completes by injecting faults and changing settings.
 
 use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
@@ -6,41 +6,41 @@ use faultline_model::tick::Tick;
 use super::actions::{Deed, What, is_cut};
 use super::view_model::{End, Felt, Record};
 
-/// Something to try, beside the picture.
+/// A task for the user, checked against the live run.
 pub struct Goal {
     pub text: &'static str,
     pub hint: &'static str,
-    /// The setting that the hint speaks of; empty for none.
+    /// Key of the setting that the hint refers to, or empty.
     pub key: &'static str,
-    /// How often it has to be reached.
+    /// How many times the condition must be met.
     pub n_needed: u32,
-    /// How often it was.
+    /// Counts how many times the condition has been met.
     pub n_reached: fn(&Tried) -> u32,
-    /// Deeds and changes that reach it, as links say them: whoever gives up is shown them, and the tests play them.
+    /// Query string of actions that reach the goal. "Show me" plays it, and the tests verify it.
     pub solution: &'static str,
 }
 
-/// What a goal looks at.
+/// The state that a goal is checked against.
 pub struct Tried<'a> {
     pub record: &'a Record,
     pub deeds: &'a [Deed],
-    /// When the last goal was reached.
+    /// When the previous goal was reached.
     pub since: Tick,
     pub now: Tick,
 }
 
 impl Tried<'_> {
-    /// What people have felt since the last goal.
+    /// Returns the client results since the previous goal.
     pub fn felt(&self) -> impl Iterator<Item = &Felt> {
         self.record.felt.iter().filter(|felt| felt.heard <= self.now && felt.asked >= self.since)
     }
 
-    /// Whether something that was saved has been found gone since then.
+    /// Returns whether an acknowledged write was found to be lost after `since`.
     pub fn has_lost(&self, since: Tick) -> bool {
         self.record.felt.iter().any(|felt| felt.gone.is_some_and(|gone| gone > since && gone <= self.now))
     }
 
-    /// The crashes since then: when, and which server.
+    /// Returns the time and server of each crash since the previous goal.
     pub fn crashes(&self) -> impl Iterator<Item = (Tick, u8)> {
         self.deeds.iter().filter(|deed| deed.at >= self.since && deed.at <= self.now).filter_map(|deed| {
             match deed.what {
@@ -50,12 +50,12 @@ impl Tried<'_> {
         })
     }
 
-    /// Whether the cable between two was cut at a time.
+    /// Returns whether the link between `a` and `b` was partitioned at `at`.
     pub fn is_cut(&self, at: Tick, a: End, b: End) -> bool {
         is_cut(self.deeds, at, a, b)
     }
 
-    /// What a setting was moved to last, by a time.
+    /// Returns the last value that the user gave a setting up to `at`.
     pub fn value_at(&self, at: Tick, key: &str) -> Option<&str> {
         self.deeds.iter().rev().filter(|deed| deed.at <= at).find_map(|deed| match &deed.what {
             What::Set(moved, value) if *moved == key => Some(value.as_str()),
@@ -63,19 +63,19 @@ impl Tried<'_> {
         })
     }
 
-    /// How many servers are down at a time.
+    /// Returns how many servers are down at `at`.
     pub fn n_down(&self, at: Tick) -> usize {
         let servers = self.record.panels.first().map_or(&[][..], |panel| &panel.servers);
         servers.iter().filter(|server| server.at(at).is_some_and(|server| server.is_down)).count()
     }
 }
 
-/// How often in a row something holds, up to the last one.
+/// Returns the length of the trailing run of `true` values.
 pub fn in_a_row(all: impl Iterator<Item = bool>) -> u32 {
     all.fold(0, |n, holds| if holds { n + 1 } else { 0 })
 }
 
-/// What the tests of every lab's goals ask.
+/// Goal checks shared by the tests of every live lab.
 #[cfg(test)]
 pub mod testing {
     use super::*;
@@ -84,7 +84,7 @@ pub mod testing {
     use crate::lab_kit::sim::live_params::begin;
     use crate::lab_kit::sim::live_params::phases;
 
-    /// Plays two seconds with these deeds, and says how often a goal is reached.
+    /// Simulates two seconds with the actions in `query` and returns the goal's count.
     fn reached<C: Living>(goal: &Goal, query: &str) -> u32 {
         let (config, notes) = begin_so::<C>(query);
         assert!(notes.is_empty(), "{query}: {notes:?}");
@@ -94,7 +94,7 @@ pub mod testing {
         (goal.n_reached)(&Tried { record: &record, deeds: &deeds, since: Tick(150_000), now })
     }
 
-    /// Holds that each goal of a lab is reached by its solution, and by nobody who only watches.
+    /// Asserts that each goal is reached by its solution and not by waiting.
     pub fn check_goals<C: Living>() {
         assert_eq!(begin::<C>().script().steps, []);
         for goal in C::GOALS {

@@ -1,6 +1,6 @@
-//! The strip of what people felt: a mark for each answer, and below them the deeds, where they happened.
+//! The history chart: a scrolling timeline with a mark for each client result and a bottom row of user actions.
 //!
-//! It runs like the paper of a chart recorder. A press on a mark shows that moment again.
+//! Clicking a mark rewinds to that operation.
 
 use std::rc::Rc;
 
@@ -15,37 +15,37 @@ use super::view_model::{Band, Feeling, Felt, Record};
 use crate::platform::browser;
 use crate::ui::memo::{Late, Still};
 
-/// The picture comes first: marks and signs follow once it is painted.
+/// Marks and action icons render after the cluster view has been painted.
 const LATE: Late = Late { place: ".paper", is_playing: false };
 
-/// The sizes of a strip, in units of the picture.
+/// Dimensions of the history chart, in SVG units.
 #[derive(Debug, Clone, Copy)]
 pub struct Paper {
     width: f64,
-    /// Where the marks begin, behind the names of the rows.
+    /// The x coordinate at which the plot begins, right of the row labels.
     left: f64,
-    /// For a millisecond of the run.
+    /// Width of one simulated millisecond.
     per_ms: f64,
     row: f64,
     mark: f64,
 }
 
-/// What the strip needs to know, besides the run.
+/// Inputs of the history chart.
 pub struct Strip<'a> {
     pub record: &'a Rc<Record>,
     pub deeds: &'a Rc<Vec<Deed>>,
-    /// The names of the rows; the last one is for deeds.
+    /// Row labels. The last row shows user actions.
     pub rows: &'static [&'static str],
-    /// What a changed setting means, in a sentence and in a word.
+    /// Describes a setting change as a sentence and as a short label.
     pub changed: fn(&str, &str) -> (String, String),
     pub is_tall: bool,
-    /// Whether marks are wide, for amounts.
+    /// Whether marks are wide enough for amounts of money.
     pub is_wide: bool,
     pub haste: u64,
     pub now: Tick,
     pub at: Tick,
     pub is_past: bool,
-    /// The mark whose moment is shown.
+    /// Index of the selected result.
     pub picked: Option<usize>,
 }
 
@@ -60,7 +60,7 @@ impl Paper {
         self.left + 16.0 + at.0 as f64 / 1_000.0 * self.per_ms
     }
 
-    /// How far the paper has rolled.
+    /// Returns the horizontal scroll offset, which keeps the playhead in view.
     fn rolled(&self, strip: &Strip) -> f64 {
         let room = self.width - self.left - 30.0;
         let whole = |at: Tick| (at.0 as f64 / 1_000.0 * self.per_ms - room).max(0.0);
@@ -71,7 +71,7 @@ impl Paper {
 }
 
 impl Strip<'_> {
-    /// The strip. `on_pick` hears which mark is pressed.
+    /// Renders the chart. `on_select` receives the index of a clicked mark.
     pub fn view(&self, on_pick: &Callback<usize>) -> Html {
         let paper = Paper::of(self.is_tall, self.is_wide, self.haste, self.rows.len());
         let off = paper.rolled(self);
@@ -106,7 +106,7 @@ impl Strip<'_> {
         let shift = -(off % second);
         let row = |(at, name): (usize, &&'static str)| {
             let y = paper.row * (at as f64 + 0.5) + 8.0;
-            // A phone has room for who it is.
+            // The narrow layout shows only the client's name.
             let name = if self.is_tall { name.split(' ').next().unwrap_or(name) } else { name };
             html! { <text key={at} class="label" x={if self.is_tall { "10" } else { "20" }} y={n(y)}>{ name }</text> }
         };
@@ -135,7 +135,7 @@ impl Strip<'_> {
     }
 }
 
-/// Something that lasts grows with the run.
+/// Renders a band. An ongoing band grows with the run.
 fn band_of(key: usize, band: &Band, now: Tick, paper: &Paper, off: f64) -> Option<Html> {
     if band.from > now {
         return None;
@@ -158,7 +158,8 @@ fn band_of(key: usize, band: &Band, now: Tick, paper: &Paper, off: f64) -> Optio
     })
 }
 
-/// The deeds. The newest stands exactly at its time, older signs give way, and each keeps its line.
+/// Renders the user actions. The newest icon is placed exactly at its time and older ones shift left to avoid overlap.
+/// Each action keeps its vertical line.
 fn signs(
     deeds: &[Deed],
     paper: &Paper,
@@ -205,7 +206,7 @@ fn signs(
     all
 }
 
-/// The sign of a deed, around a point.
+/// Returns the SVG path of an action's icon, centred on the origin.
 pub fn icon(action: &Action) -> &'static str {
     match action {
         Action::Crash(_) => "M2-9-4 1H3L-2 9",
@@ -218,7 +219,7 @@ pub fn icon(action: &Action) -> &'static str {
     }
 }
 
-/// A mark for each answer.
+/// Renders a mark for each visible client result.
 fn marks(
     record: &Rc<Record>,
     now: Tick,
@@ -295,7 +296,7 @@ fn mark(
     }
 }
 
-/// Arrow keys lead from mark to mark, Enter and space to the moment.
+/// Handles keys: arrows move focus between marks, and Enter or Space rewinds to the focused one.
 fn on_key(event: &KeyboardEvent, record: &Record, now: Tick, on_pick: &Callback<usize>) {
     let pressed = || {
         let mark = event.target_dyn_into::<Element>()?.closest("[data-mark]").ok()??;

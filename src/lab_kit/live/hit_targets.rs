@@ -1,8 +1,8 @@
-//! What can be pressed in the picture: a press on a server crashes it, the next one starts it; a press on a cable cuts
-//! it, the next one mends it. Three dots lead to what is done more rarely.
+//! Hit targets of the cluster view. Clicking a server crashes or restarts it, clicking a link partitions or heals it,
+//! and the three dots open a menu of further actions.
 //!
-//! These are transparent buttons above the drawing, which changes with every frame: so focus and hover stay. One of
-//! them is reached by Tab, the others by the arrow keys.
+//! The targets are transparent buttons over the drawing, so focus and hover survive its re-rendering on every frame.
+//! One target is in the tab order; the arrow keys reach the others.
 
 use std::rc::Rc;
 
@@ -18,30 +18,31 @@ use super::view_model::End;
 use crate::platform::browser;
 use crate::ui::memo::same;
 
-/// Something that can be pressed.
+/// Identifies a clickable element of the cluster view.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Target {
     Server(u8),
-    /// By its place on the board.
+    /// A network link, by its index in the layout.
     Cable(usize),
-    /// The line between the two sides of the network.
+    /// The line that partitions the whole network.
     Divide,
-    /// What else can be done to a server.
+    /// A server's menu of further actions.
     More(u8),
 }
 
-/// A target with where it stands, what a press does, and whether it is broken.
+/// A clickable element with its position, state and action.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Thing {
     pub target: Target,
     pub at: Point,
     pub label: String,
     pub is_broken: bool,
-    /// None for what only opens something.
+    /// `None` for a target that only opens a menu.
     pub action: Option<Action>,
 }
 
-/// What can be pressed. `divide` are the links that a cut through the whole network cuts, with whether it is cut.
+/// Lists the hit targets. For a lab with a single partition line, `partition` holds its links and whether they are
+/// down.
 pub fn things(board: &Board, standing: &Standing, divide: Option<(&Links, bool)>) -> Vec<Thing> {
     let server = |(place, frame): (u8, &Frame)| {
         let is_down = standing.is_down(place);
@@ -79,7 +80,7 @@ pub fn things(board: &Board, standing: &Standing, divide: Option<(&Links, bool)>
     all
 }
 
-/// The line between the two sides.
+/// Returns the target for the partition line.
 fn across(links: &Links, is_broken: bool, board: &Board) -> Thing {
     let (label, action) = match is_broken {
         true => ("Mend the network", Action::Heal(Some(links.clone()))),
@@ -89,7 +90,7 @@ fn across(links: &Links, is_broken: bool, board: &Board) -> Thing {
     Thing { target: Target::Divide, at: place, label: label.to_owned(), is_broken, action: Some(action) }
 }
 
-/// The buttons, around which the arrow keys lead. `on_press` gets the place of what was pressed.
+/// Renders the targets as buttons with arrow-key navigation. `on_press` receives the index of the pressed target.
 pub fn buttons(
     all: &[Thing],
     board: &Rc<Board>,
@@ -121,7 +122,7 @@ pub fn buttons(
     };
     let button = |(place, thing): (usize, &Thing)| {
         let (is_asked, on_press) = (is_asked == Some(thing.target), on_press.clone());
-        // Most stay as they are when one is pressed.
+        // Memoised, because an action changes few of the buttons.
         same((thing.clone(), board.clone(), place == first, is_asked), move |(thing, board, is_first, is_asked)| {
             button(thing, board, (*is_first, *is_asked), place, on_press.reform(move |_| place))
         })
@@ -129,7 +130,7 @@ pub fn buttons(
     html! { <g class="hands" {onkeydown}>{ for all.iter().enumerate().map(button) }</g> }
 }
 
-/// One of them. The first is reached by Tab; one is marked as what is best pressed.
+/// Renders one target. `is_first` puts it in the tab order, and `is_suggested` highlights it.
 fn button(
     thing: &Thing,
     board: &Board,
@@ -153,13 +154,13 @@ fn button(
     }
 }
 
-/// The button that a key was pressed on.
+/// Returns the index of the button that received a key event.
 fn pressed(event: &KeyboardEvent) -> Option<usize> {
     let hand = event.target_dyn_into::<Element>()?.closest("[data-hand]").ok()??;
     hand.get_attribute("data-hand")?.parse().ok()
 }
 
-/// The nearest one in a direction.
+/// Returns the nearest target in a direction, penalising sideways distance.
 fn next(places: &[Point], from: usize, (dx, dy): Point) -> Option<usize> {
     let (x, y) = *places.get(from)?;
     let cost = |place: &Point| {

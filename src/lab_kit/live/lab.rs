@@ -1,4 +1,5 @@
-//! What a lab says of its living run: how it is played and drawn, what can be changed, and the words for all of it.
+//! The [`LiveLab`] trait, through which a lab supplies the simulation, layout, settings and UI strings of its live
+//! mode.
 
 use faultline_model::scenario::{Action, Links, Step};
 use faultline_model::tick::Tick;
@@ -11,56 +12,56 @@ use super::view_model::{Felt, Record};
 use crate::lab_kit::sim::scenario::Scripted;
 use crate::platform::query::Note;
 
-/// What a lab's living run says, whatever happens in it.
+/// A lab's fixed UI strings and display options for live mode.
 pub struct Words {
-    /// The rows of the strip; the last one is for deeds.
+    /// Row labels of the history chart. The last row shows user actions.
     pub rows: &'static [&'static str],
-    /// Names the picture.
+    /// Accessible name of the cluster view.
     pub picture: &'static str,
-    /// The sentence before anything was done.
+    /// The caption before the first user action.
     pub hint: &'static str,
-    /// What is said once all goals are reached.
+    /// Text shown once all goals are solved.
     pub end: &'static str,
-    /// What is pressed first, and the words beside it.
+    /// The target that the user should try first, and the prompt shown next to it.
     pub invite: (Target, &'static str),
-    /// Whether the marks of the strip hold amounts.
+    /// Whether the marks of the history chart show amounts of money.
     pub is_wide: bool,
-    /// Whether every answer is worth a sentence, and not only those that wrong somebody.
+    /// Whether the caption explains every result, not only anomalies and failures.
     pub has_news: bool,
-    /// How many times as fast as in other labs the time passes.
+    /// Playback speed multiplier; 1 for most labs.
     pub haste: u64,
 }
 
-/// A lab whose run can go on for ever. It begins with [`Scripted::LIVING`].
+/// A lab with a live mode. The initial configuration is [`SimConfig::LIVE_QUERY`].
 pub trait Living: Scripted {
     const WORDS: &'static Words;
-    /// The settings beside the picture.
+    /// Keys of the settings shown next to the cluster view.
     const RULES: &'static [&'static str];
     const GOALS: &'static [Goal];
 
-    /// Plays the run up to a time, under settings that hold from a time each.
+    /// Simulates the run up to `until`. Each phase is a configuration with the time from which it applies.
     fn play(phases: &[(Tick, Self)], until: Tick) -> Record;
 
-    /// Where things stand at a time. `panel` is the place of the system in the picture.
+    /// Returns the layout at `at` of the system with index `panel`.
     fn board(&self, record: &Record, panel: usize, at: Tick, is_tall: bool) -> Board;
 
-    /// What follows from the rules, in a sentence or two.
+    /// Explains in a sentence or two what the current settings imply.
     fn sum(&self) -> String;
 
-    /// What a changed setting means, in a sentence, and in a word or two for the strip.
+    /// Describes a setting change as a sentence and as a short label for the history chart.
     fn changed(key: &str, value: &str) -> (String, String);
 
-    /// The links between the two sides of the network, where only the whole of it can be cut.
+    /// Returns the links between the two sides, for a lab whose network can only be partitioned as a whole.
     fn divide() -> Option<Links> {
         None
     }
 
-    /// The values to choose from, where a field for typing would be in the way, each with its name.
+    /// Returns (value, label) options for a setting that should be a drop-down instead of a text field.
     fn choices(_: &str) -> &'static [(&'static str, &'static str)] {
         &[]
     }
 
-    /// What can be done to a server besides crashing it, with the words for it.
+    /// Returns the labelled actions in a server's menu, which excludes crash and restart.
     fn rare(&self, server: u8, steps: &[Step]) -> Vec<(&'static str, Action)> {
         let is_slow = steps.iter().rev().find_map(|step| match step.deed {
             Action::Slow(slow, by) if slow == server => Some(by > Tick::ZERO),
@@ -72,13 +73,13 @@ pub trait Living: Scripted {
         }
     }
 
-    /// What people felt lately, in parts of a sentence, each with whether somebody was wronged.
+    /// Summarises recent results as sentence fragments, each flagged if it reports an anomaly.
     fn summary(felt: &[Felt], now: Tick) -> Vec<(String, bool)> {
         reads_and_writes(felt, now)
     }
 }
 
-/// The run that a lab begins with, with these deeds and changes, as a goal's solution says them.
+/// Returns the initial live configuration with the actions of a goal's solution applied.
 pub fn begin_so<C: Scripted>(solution: &str) -> (C, Vec<Note>) {
     let query = format!("{}&{solution}", C::LIVING.replace("&do=", ""));
     C::from_query(&crate::platform::query::from_readable(&query))

@@ -1,33 +1,32 @@
-//! Where people, servers and cables stand in a picture. Each lab has its own arrangement, one for a wide page and one
-//! for a phone.
+//! Positions of the clients, servers and links in the cluster view. Each lab has a wide and a narrow layout.
 
 use super::view_model::End;
 
-/// A point of the picture.
+/// A point in SVG units.
 pub type Point = (f64, f64);
 
-/// An arrangement.
+/// The geometry of one cluster view.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Board {
     pub size: Point,
     pub is_tall: bool,
-    /// By the number of the person; nobody where the number is not in the picture.
+    /// Indexed by client number; `None` for a client that is not drawn.
     pub people: Vec<Option<Seat>>,
     pub servers: Vec<Frame>,
     pub cables: Vec<Cable>,
-    /// Where cables of people begin.
+    /// The points at which the clients' links begin.
     pub ports: Vec<Point>,
-    /// Further lines, as data of paths: from a speech bubble to its port.
+    /// SVG path data for the lines from speech bubbles to ports.
     pub stems: &'static str,
-    /// Places around servers, each with its name at the left or the right.
+    /// Boxes around groups of servers: the box, its name, and whether the name is right-aligned.
     pub towns: Vec<(Frame, &'static str, bool)>,
-    /// Where the line lies that cuts the whole network.
+    /// The y coordinate of the line that partitions the whole network.
     pub divide: Option<f64>,
-    /// Room for how many cards in a row; 1 for a single large one.
+    /// Number of log entries shown per server; 1 for a single large value.
     pub n_cards: usize,
 }
 
-/// A person with what she says.
+/// Position of a client's avatar and speech bubble.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Seat {
     pub at: Point,
@@ -38,28 +37,27 @@ pub struct Seat {
 /// A speech bubble.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Bubble {
-    /// Its upper left corner.
+    /// Top-left corner.
     pub corner: Point,
     pub size: Point,
-    /// The size of its letters.
     pub letters: f64,
-    /// Where its tail points to.
+    /// The tip of the tail.
     pub tail: Point,
 }
 
-/// A box by its middle and its size.
+/// A rectangle, given by its centre and size.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Frame {
     pub at: Point,
     pub size: Point,
 }
 
-/// A cable: a curve by its ends and what bends it.
+/// A network link, drawn as a cubic Bézier curve.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Cable {
     pub ends: (End, End),
     pub curve: [Point; 4],
-    /// Whether it can be cut.
+    /// Whether the user can partition this link.
     pub is_cuttable: bool,
 }
 
@@ -92,13 +90,12 @@ impl Bubble {
 }
 
 impl Board {
-    /// Adds a cable.
     pub fn link(&mut self, from: End, to: End, curve: [Point; 4], is_cuttable: bool) {
         self.cables.push(Cable { ends: (from, to), curve, is_cuttable });
     }
 
-    /// Three servers, small enough for several such pictures side by side: Ana asks the one above, Ben one of those
-    /// below.
+    /// Returns a three-server layout small enough to show several side by side. Ana uses the top server and Ben one of
+    /// the lower two.
     pub fn three(is_tall: bool, is_cuttable: bool) -> Board {
         let mut board = Board { is_tall, n_cards: 1, ..Board::default() };
         let (ana, ben) = (End::Person(0), End::Person(1));
@@ -155,7 +152,7 @@ impl Board {
         board
     }
 
-    /// The same in a row, flat enough for several such pictures one below the other on a phone.
+    /// Returns a three-server layout flat enough to stack several on a phone.
     pub fn three_in_a_row() -> Board {
         let mut board = Board { is_tall: true, n_cards: 1, size: (390.0, 100.0), ..Board::default() };
         let (ana, ben) = (End::Person(0), End::Person(1));
@@ -174,14 +171,14 @@ impl Board {
         board
     }
 
-    /// The cable between two, and whether it runs from the second to the first.
+    /// Returns the link between two participants, and whether it is drawn from `to` to `from`.
     pub fn cable(&self, from: End, to: End) -> Option<(&Cable, bool)> {
         let is_it = |cable: &&Cable| cable.ends == (from, to) || cable.ends == (to, from);
         self.cables.iter().find(is_it).map(|cable| (cable, cable.ends.0 != from))
     }
 }
 
-/// A point of a cable, from 0 at its first end to 1 at the other.
+/// Evaluates a cubic Bézier curve at `t`, from 0 to 1.
 pub fn along([a, b, c, d]: [Point; 4], k: f64) -> Point {
     let q = 1.0 - k;
     let mix = |a, b, c, d| q * q * q * a + 3.0 * q * q * k * b + 3.0 * q * k * k * c + k * k * k * d;

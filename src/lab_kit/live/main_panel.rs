@@ -1,4 +1,4 @@
-//! The sheet of a living run: its pictures, the sentence that says why, what people felt, and what moves the time.
+//! The main panel of live mode: cluster views, caption, history chart and playback controls.
 
 use std::rc::Rc;
 
@@ -29,20 +29,20 @@ const CLOSE: &str = "Close";
 const FULL: &str = "A link holds no more deeds than these. Start again to go on.";
 const OVER: &str = "This run is as long as a link can hold. Start again to go on.";
 
-/// For how long before its answer a request is shown again.
+/// The longest interval before a response that is replayed when its mark is selected.
 const BEFORE: Tick = Tick(16_000);
 
-/// What was a run for people, said in sentences, each with whether it is bad news.
+/// Summarises client results as sentence fragments, each flagged if it reports an anomaly.
 type Summary = fn(&[Felt], Tick) -> Vec<(String, bool)>;
 
-/// What the sheet shows, whatever the lab.
+/// Inputs of the main panel. Not generic over the lab.
 pub struct Sheet {
     pub words: &'static Words,
     pub boards: Vec<Rc<Board>>,
-    /// The links between the two sides of the network, where only the whole of it can be cut.
+    /// The links between the two sides, for a lab whose network can only be partitioned as a whole.
     pub divide: Rc<Option<Links>>,
     pub changed: fn(&str, &str) -> (String, String),
-    /// The server whose rare deeds are shown, and these.
+    /// The server whose menu is open, and the menu's actions.
     pub rare: Option<(u8, Vec<(&'static str, Action)>)>,
     pub summary: Summary,
     pub is_tall: bool,
@@ -54,7 +54,7 @@ pub struct Sheet {
 }
 
 impl Sheet {
-    /// `tools` stand at the end of what moves the time.
+    /// Renders the panel. `tools` is appended to the playback controls.
     pub fn view(&self, tools: Html) -> Html {
         html! {
             <section id={PICTURE_ID} class="living" aria-label={SHEET}>
@@ -66,7 +66,7 @@ impl Sheet {
         }
     }
 
-    /// The latest thing worth saying, and why it happened. What is done more rarely takes its place for a while.
+    /// Renders the caption, which explains the latest notable event. An open server menu replaces it.
     fn caption(&self) -> Html {
         if let Some((server, deeds)) = &self.rare {
             return self.rare_deeds(*server, deeds);
@@ -76,7 +76,7 @@ impl Sheet {
             Callback::from(move |_: MouseEvent| {
                 clock.return_to_now();
                 turn(&turner, |glance| glance.picked = None);
-                // The button that was pressed goes.
+                // The pressed button is about to be hidden.
                 browser::focus("[data-hand]");
             })
         };
@@ -129,7 +129,7 @@ impl Sheet {
         let n_felt = record.n_felt(at);
         let deed = deeds.iter().rev().find(|deed| deed.at <= at);
         let since = deed.map_or(Tick::ZERO, |deed| deed.at);
-        // Whoever was wronged comes first, then whoever got nothing.
+        // Anomalies take priority over failures.
         let found = |felt: &Felt| felt.gone.filter(|gone| *gone <= at).unwrap_or(felt.heard);
         let recent = (n_felt.saturating_sub(6)..n_felt).rev();
         let is_fresh = |place: &usize| {
@@ -160,14 +160,14 @@ impl Sheet {
         }
     }
 
-    /// The sentence that counts, and the strip.
+    /// Renders the summary of recent results and the history chart.
     fn felt(&self) -> Html {
         let Played { record, deeds, .. } = &self.played;
         let on_pick = {
             let (clock, turner, record) = (self.clock.clone(), self.turner.clone(), record.clone());
             Callback::from(move |place: usize| {
                 let Some(felt) = record.felt.get(place) else { return };
-                // A write that is gone is shown from its confirmation to its loss.
+                // A lost write is replayed from its acknowledgement to its loss.
                 let (from, until) = match felt.gone {
                     Some(gone) => (felt.heard, gone),
                     None => (felt.asked.max(Tick(felt.heard.0.saturating_sub(BEFORE.0))), felt.heard),

@@ -1,4 +1,4 @@
-//! What travels along the cables, read off a run's messages.
+//! Converts the messages of a trace into the [`MessageHop`]s that the cluster view animates.
 
 use faultline_model::history::{Command, Operation, Outcome, Value};
 use faultline_model::ids::{Endpoint, MessageId};
@@ -10,13 +10,13 @@ use faultline_model::trace::{Fate, Journey, Payload, Recording, Trace};
 
 use super::view_model::{Card, End, Hop, Look, Sign};
 
-/// The messages of a run. `shown` says what one between servers shows, and whether it belongs to a write; none for what
-/// the picture leaves out.
+/// Converts a trace's messages. For a message between servers, `glyph_of` returns its glyph and whether it belongs to a
+/// write, or `None` to hide it.
 pub fn hops<P: Protocol>(trace: &Trace<P>, shown: impl Fn(&P::Message) -> Option<(Sign, bool)>) -> Vec<Hop> {
     hops_by(trace, |_, message| shown(message))
 }
 
-/// The same where the labels of the messages say enough: protocols name them alike.
+/// Like [`message_hops`], but derives glyphs from message labels, which the protocols name consistently.
 pub fn labelled_hops<P: Protocol>(trace: &Trace<P>) -> Vec<Hop> {
     hops_by(trace, |message, _| Some((labelled(&trace.label(message))?, true)))
 }
@@ -33,8 +33,8 @@ fn hops_by<P: Protocol>(trace: &Trace<P>, shown: impl Fn(MessageId, &P::Message)
     (0..).zip(trace.journeys.iter().zip(&trace.parcels)).filter_map(hop).collect()
 }
 
-/// What a message between a person and a server shows, and whether it belongs to a write. None for those between
-/// servers.
+/// Returns the glyph of a client request or response, and whether it belongs to a write. Returns `None` for other
+/// messages.
 fn sign_of<M>(payload: &Payload<M>, operations: &[Operation]) -> Option<(Sign, bool)> {
     let card = |value| Sign::Card(Card { value, look: Look::New });
     match payload {
@@ -55,7 +55,7 @@ fn sign_of<M>(payload: &Payload<M>, operations: &[Operation]) -> Option<(Sign, b
     }
 }
 
-/// Who that is in a picture without coordinators.
+/// Converts a simulator endpoint, for views that draw no coordinators.
 pub fn end(endpoint: Endpoint) -> End {
     match endpoint {
         Endpoint::Client(client) => End::Person(client),
@@ -63,7 +63,7 @@ pub fn end(endpoint: Endpoint) -> End {
     }
 }
 
-/// What a message between servers shows, by its label.
+/// Returns the glyph for a server-to-server message with this label.
 fn labelled(label: &str) -> Option<Sign> {
     let value = label.rsplit('=').next().and_then(|value| value.parse().ok());
     match label.split(' ').next()? {
@@ -77,8 +77,10 @@ fn labelled(label: &str) -> Option<Sign> {
     }
 }
 
-/// When a message was lost, and so where on its cable: at a cut, which lies in the middle unless it came while the
-/// message was further on, or at the door of a server that is down.
+/// Returns when a message was lost, which determines where on its link it falls.
+///
+/// A partition drops it at the midpoint, or later if the message had passed the midpoint when the partition began. A
+/// crashed server drops it on arrival.
 pub fn lost_at(journey: &Journey, steps: &[Step]) -> Option<Tick> {
     let middle = Tick(journey.sent.0.midpoint(journey.due.0));
     match journey.fate {
@@ -93,7 +95,7 @@ pub fn lost_at(journey: &Journey, steps: &[Step]) -> Option<Tick> {
     }
 }
 
-/// Whether it cuts the way from one to the other.
+/// Returns whether the action partitions this directed link.
 fn cuts(action: &Action, way: (Endpoint, Endpoint)) -> bool {
     let Action::Partition(links) = action else { return false };
     let mut is_cut = false;

@@ -1,16 +1,24 @@
-//! The living picture: people who go on writing and reading for as long as the page is open, so that whatever a reader
-//! breaks is felt by somebody.
+//! Live mode: an open-ended run in which clients keep writing and reading, so that every injected fault has a visible
+//! effect on them.
+//!
+//! It follows a lab's story. Ana writes 1, 2, 3 and so on, and Ben reads after each write, for as long as the page is
+//! open.
 //!
 //! ```text
-//! settings, deeds, time ──play──▶ Record ──at(t)──▶ picture, strip of what people felt, sentence that says why
-//!                       a lab's own                                 the same for all labs
+//! settings, actions, time ──simulate──▶ LiveViewModel ──at(t)──▶ cluster view, history chart, caption
+//!                          per lab                               shared by all labs
 //! ```
 //!
-//! It is an ordinary run of the simulator ([`faultline_model::living`]): deeds are steps with their times, settings
-//! that move are changes with theirs, and both stand in the link. Each deed computes the run anew. A lab says how
-//! its run becomes a [`Record`], where things stand ([`Board`]), and what there is to try ([`Goal`]): see [`Living`].
+//! A live run is an ordinary simulator run with closed-loop clients ([`faultline_model::closed_loop`]). They are part
+//! of the simulation because their request times are not known in advance: each waits for a response before its next
+//! request, and a changed setting applies from the next request on. An injected fault is a timed step, and a changed
+//! setting is a timed change (`set=`). Both are in the URL, so a live run is as deterministic as any other and replays
+//! from its URL. Each user action recomputes the run from the start; `run_cache` hides that latency.
 //!
-//! Red belongs to people: to whoever got an old value, or whose saved write is gone. What is broken is drawn in ink.
+//! A lab implements [`LiveLab`], which supplies the [`LiveViewModel`], the [`ClusterLayout`] and the [`Goal`]s.
+//!
+//! Red is reserved for anomalies that clients see: a stale read or a lost acknowledged write. Faults are drawn in the
+//! text colour.
 
 mod actions;
 mod canvas;
@@ -51,7 +59,7 @@ pub use view_model::{
     Band, Card, Draft, End, Feeling, Felt, Hop, Look, Mood, Panel, Record, Server, Sign, Speech, Track,
 };
 
-/// What the tests of every lab ask.
+/// Checks shared by the tests of every live lab.
 #[cfg(test)]
 pub mod testing {
     pub use super::goals::testing::check_goals;

@@ -1,4 +1,4 @@
-//! The page around a living run: its sheet, and beside it something to try and the rules.
+//! The live-mode page: the main panel, with the current goal and the settings next to it.
 
 use std::rc::Rc;
 
@@ -36,7 +36,7 @@ const UNDO: &str = "Undo";
 const AGAIN: &str = "Start again";
 const STORY: &str = "Back to the story";
 
-/// How often a goal is looked at, in the run's time.
+/// Interval between goal checks, in simulated time.
 const LOOK: Tick = Tick(5_000);
 
 #[derive(Properties)]
@@ -50,7 +50,7 @@ impl<C: Living> PartialEq for Props<C> {
     }
 }
 
-/// The page of a lab's living run.
+/// Renders a lab's live mode.
 pub fn page<C: Living>(session: &Session<C>) -> Html {
     html! { <LivingLab<C> session={Rc::new(session.clone())} /> }
 }
@@ -124,12 +124,12 @@ fn LivingLab<C: Living>(props: &Props<C>) -> Html {
     }
 }
 
-/// What the page does when a reader comes to it.
+/// Scrolls and sets focus when the page mounts.
 #[hook]
 fn use_arrival(comes_from_story: bool) {
     use_effect_with((), move |()| {
         let looks = loader::looks(loader::LIVING_LOOKS);
-        // A phone has room for goal, picture, strip and control once the head of the site is out of the way.
+        // A phone fits the goal, cluster view, chart and controls only once the site header is scrolled away.
         if browser::is_narrow() && !embed::is_on() {
             spawn_local(async {
                 if let Some(looks) = looks {
@@ -138,20 +138,20 @@ fn use_arrival(comes_from_story: bool) {
                 browser::scroll_to(BENCH_ID);
             });
         }
-        // The button that led here is gone. People who go by keyboard go on at the first thing that they can press.
+        // The button that opened live mode no longer exists, so give keyboard focus to the first hit target.
         if comes_from_story {
             browser::focus_if_lost("[data-hand]");
         }
     });
 }
 
-/// An edit that came from elsewhere, such as undo or a link, says how far the run is.
+/// Moves the clock when `until` is changed from outside, for example by undo or navigation.
 #[hook]
 fn use_followed(until: Option<Tick>, clock: &Clock, turner: &Turner) {
     let (clock, turner) = (clock.clone(), turner.clone());
     use_effect_with(until, move |until| {
         let until = until.unwrap_or_default();
-        // Our own deeds say where the clock is anyway.
+        // After a user action the clock is already there.
         if clock.now.0.abs_diff(until.0) > Tick::MILLISECOND.0 {
             clock.set(until);
             turn(&turner, move |glance| (glance.since, glance.picked) = (glance.since.min(until), None));
@@ -159,13 +159,13 @@ fn use_followed(until: Option<Tick>, clock: &Clock, turner: &Turner) {
     });
 }
 
-/// How far the reader is with what there is to try. Once a goal is reached, the next one comes.
+/// Checks the current goal, and advances to the next one when it is reached.
 #[hook]
 fn use_task<C: Living>(played: &Played, clock: &Clock, glance: Glance, turner: &Turner) -> Task {
     let Glance { n_solved, since, is_hinted, .. } = glance;
     let Played { record, deeds, .. } = played;
     let (goal, now) = (C::GOALS.get(n_solved), clock.now);
-    // Some look at the whole run: that is done when somebody felt something, and else twice a second.
+    // Some goals scan the whole run, so check only on a new client result, or twice a second.
     let looked_at = (Rc::as_ptr(record).addr(), record.n_felt(now), now.0 / (LOOK.0 * C::WORDS.haste), n_solved, since);
     let n_reached = use_memo(looked_at, |_| {
         goal.map_or(0, |goal| (goal.n_reached)(&Tried { record, deeds, since, now }).min(goal.n_needed))
@@ -183,7 +183,7 @@ fn use_task<C: Living>(played: &Played, clock: &Clock, glance: Glance, turner: &
     Task { goals: C::GOALS, end: C::WORDS.end, n_solved, n_reached: *n_reached, is_hinted }
 }
 
-/// Taking back, and beginning anew.
+/// Renders the undo and restart buttons.
 fn tools<C: Living>(session: &Rc<Session<C>>, turner: &Turner) -> Html {
     let undo = {
         let session = session.clone();
@@ -199,7 +199,7 @@ fn tools<C: Living>(session: &Rc<Session<C>>, turner: &Turner) -> Html {
     html! { <>{ tool(UNDO, session.can_undo, undo) }{ tool(AGAIN, true, again) }</> }
 }
 
-/// What can be chosen, and what follows from it. The hint may be about one of the settings.
+/// Renders the settings and what they imply. The setting `hinted_key` is highlighted.
 fn rules<C: Living>(session: &Rc<Session<C>>, present: C, clock: &Clock, cue: &'static str) -> Html {
     let rule = |key: &&'static str| {
         let setting = C::SETTINGS.iter().find(|setting| setting.key == *key)?;
@@ -232,7 +232,7 @@ fn rules<C: Living>(session: &Rc<Session<C>>, present: C, clock: &Clock, cue: &'
     })
 }
 
-/// A setting with a few values to choose from.
+/// Renders a setting as a drop-down.
 fn choice_of<C: Living>(
     config: &C,
     key: &str,
@@ -245,7 +245,7 @@ fn choice_of<C: Living>(
     select(setting.label, options, &setting.value.write(config), on_select)
 }
 
-/// The link and the result, as they are when somebody asks for them.
+/// Renders the share panel. The URL and the report use the clock's time at the moment of the click.
 fn share<C: Living>(
     session: &Rc<Session<C>>,
     clock: &Clock,
@@ -274,7 +274,8 @@ fn share<C: Living>(
     })
 }
 
-/// The fingerprint that the link of a run promises, which may be years old: it is that of the run up to a later time.
+/// Returns the fingerprint for a live run's permalink. It covers the run up to a fixed time after `until`, which must
+/// not change because old permalinks depend on it.
 fn fingerprint<C: Living>(config: &C) -> String {
     let until = config.script().live.until.unwrap_or_default();
     let step = 1_000_000 * C::WORDS.haste;

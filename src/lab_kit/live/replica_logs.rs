@@ -1,6 +1,7 @@
-//! Servers with a leader and logs: who led when, and what was in each log.
+//! Live view model for leader-based protocols: the leader and each replica's log over time.
 //!
-//! People ask whoever leads. A log is a row of cards, with holes where one misses what others have.
+//! Clients send their requests to the leader. A log is drawn as a row of cards, with gaps for entries that only other
+//! replicas have.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -17,10 +18,10 @@ use super::messages::hops;
 use super::view_model::{Card, Felt, Look, Panel, Record, Server, Sign, Track};
 use crate::platform::query_values::ours;
 
-/// How many of the newest entries are kept for the picture.
+/// How many of the newest log entries are kept for display.
 const KEPT: usize = 8;
 
-/// A server's log at a time.
+/// A replica's status and log at one time.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Log {
     pub is_down: bool,
@@ -31,7 +32,7 @@ pub struct Log {
 }
 
 impl Log {
-    /// The newest of these entries, which come with the last one first.
+    /// Returns the newest entries, oldest first, from an iterator that yields the newest first.
     pub fn newest(entries: impl Iterator<Item = i64>) -> Vec<i64> {
         let mut newest: Vec<i64> = entries.take(KEPT).collect();
         newest.reverse();
@@ -39,27 +40,26 @@ impl Log {
     }
 }
 
-/// When somebody began to lead, and the operations that were in the log by then.
+/// The start of a leader's term, with the operations in its log at that time.
 struct Reign {
     from: Tick,
     leader: u8,
     held: BTreeSet<OpId>,
 }
 
-/// The logs of all servers and who led them, gathered while the run is played.
+/// Records leadership changes and all replicas' logs during a simulation.
 pub struct Logs {
     logs: Vec<Track<Log>>,
-    /// The last term in which each server led.
+    /// The last term in which each server was leader.
     terms: Vec<u16>,
     reigns: Vec<Reign>,
 }
 
-/// What is to be explained: a request with what came of it, when it was over, and when it turned out that what was
-/// saved is gone.
+/// An operation to explain, when it returned, and when it was found to be lost, if it was.
 pub type Asked<'a> = (&'a Heard, Tick, Option<Tick>);
 
 impl Logs {
-    /// So many servers with empty logs, which still have to choose a leader.
+    /// Creates a recorder for servers with empty logs and no leader.
     pub fn new(n_servers: u8) -> Logs {
         let n = usize::from(n_servers);
         let mut empty = Track::default();
@@ -67,13 +67,13 @@ impl Logs {
         Logs { logs: vec![empty; n], terms: vec![0; n], reigns: Vec::new() }
     }
 
-    /// The same where the first server leads from the beginning on, in term 1.
+    /// Creates a recorder in which server 0 is the leader of term 1 from the start.
     pub fn led(n_servers: u8) -> Logs {
         let reign = Reign { from: Tick::ZERO, leader: 0, held: BTreeSet::new() };
         Logs { terms: vec![1; usize::from(n_servers)], reigns: vec![reign], ..Logs::new(n_servers) }
     }
 
-    /// Something happened to a server. `term` is the one in which it leads, if it does; `held` are the operations in
+    /// Records a server's state at `at`. `term` is set if the server is a leader, and `logged` lists the operations in
     /// its log.
     pub fn see(&mut self, at: Tick, server: u8, log: Log, term: Option<u16>, held: impl Iterator<Item = OpId>) {
         let place = usize::from(server);
@@ -84,20 +84,22 @@ impl Logs {
         self.logs[place].push(at, log);
     }
 
-    /// Who had begun to lead last by a time.
+    /// Returns the server that most recently became leader, as of `at`.
     pub fn leader_at(&self, at: Tick) -> u8 {
         self.reigns.iter().rev().find(|reign| reign.from <= at).map_or(0, |reign| reign.leader)
     }
 
-    /// When it turned out that a write is gone that was confirmed: whoever led next did not have it.
+    /// Returns when an acknowledged write was lost: the start of the next term, if its leader lacks the write.
     fn gone(&self, operation: &Operation) -> Option<Tick> {
         let confirmed = operation.returned.filter(|_| operation.action.is_write() && operation.outcome.is_done())?;
         let next = self.reigns.iter().find(|reign| reign.from >= operation.received.unwrap_or(confirmed))?;
         (!next.held.contains(&operation.id)).then_some(next.from)
     }
 
-    /// The run as its picture tells it, with so many cards in a row. `shown` is that of [`hops`]; `firm` says since
-    /// when an entry is surely saved, from what people felt.
+    /// Builds the view model, with `n_cards` log entries per server.
+    ///
+    /// `glyph_of` is passed to [`message_hops`]. `committed_at` derives from the client results when each entry became
+    /// committed.
     pub fn record<P: Protocol + 'static>(
         self,
         trace: Trace<P>,
@@ -123,7 +125,8 @@ impl Logs {
     }
 }
 
-/// Ana writes to whoever leads, and Ben reads there as soon as she has heard. A round takes at least `period`.
+/// Returns the workload: Ana writes to the leader, then Ben reads from it once she has her response. A round takes at
+/// least `period`.
 pub fn ask_leader(period: Tick) -> Round {
     let key = ours("x");
     let turn = |client, request, after, pause| Turn { client, whom: Whom::Leader, key, request, after, pause };
@@ -135,8 +138,7 @@ pub fn ask_leader(period: Tick) -> Round {
     }
 }
 
-/// The servers with rows of so many cards, from what each had in its log and since when. `firm` says from when on an
-/// entry is surely saved; until then it is drawn as an outline.
+/// Aligns the logs into rows of `n_cards` cards. An entry is drawn as an outline until its time in `committed_at`.
 fn rows(logs: &[Track<Log>], n_cards: usize, firm: &BTreeMap<i64, Tick>) -> Vec<Track<Server>> {
     let times: BTreeSet<Tick> = logs.iter().flat_map(Track::times).chain(firm.values().copied()).collect();
     let mut servers = vec![Track::default(); logs.len()];

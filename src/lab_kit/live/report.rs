@@ -1,4 +1,4 @@
-//! A living run without its page: as text, and as a picture of one moment.
+//! Non-interactive output of a live run: a text report and a static rendering.
 
 use std::rc::Rc;
 
@@ -14,7 +14,7 @@ use super::view_model::{Panel, Record};
 use crate::lab_kit::descriptor::{PictureQuery, Report};
 use crate::lab_kit::sim::live_params::{phases, settled};
 
-/// What came of a living run up to where its link says; none for a run that ends by itself.
+/// Returns the report of the live run in `query`, or `None` if the query is not in live mode.
 pub fn report_on<C: Living>(query: &str) -> Option<Report> {
     let (config, notes) = C::from_query(query);
     let until = config.script().live.until?;
@@ -23,7 +23,7 @@ pub fn report_on<C: Living>(query: &str) -> Option<Report> {
     Some(Report { text, fingerprint: (record.fingerprint)(), notes })
 }
 
-/// The picture of a living run, to look at; none for a run that ends by itself.
+/// Renders one instant of a live run, or returns `None` if the query is not in live mode.
 pub fn still<C: Living>(shown: &PictureQuery) -> Option<Html> {
     let config = C::from_query(&shown.query).0;
     let script = config.script();
@@ -45,7 +45,7 @@ pub fn still<C: Living>(shown: &PictureQuery) -> Option<Html> {
     Some(html! { <>{ for record.panels.iter().enumerate().map(picture) }</> })
 }
 
-/// What came of a living run up to a time, as text: the marks of the strip, row by row, and the deeds.
+/// Formats the run up to `now` as text: the client results by row, then the user actions.
 pub fn report<C: Living>(record: &Record, deeds: &[Deed], now: Tick) -> String {
     let mut text = format!("A run that goes on, up to {}\n", now.compact());
     for (row, name) in (0_u8..).zip(C::WORDS.rows) {

@@ -1,8 +1,8 @@
-//! The run behind the picture.
+//! Caches the simulated run behind live mode, and updates it optimistically.
 //!
-//! Each deed computes it anew, from its beginning, and once people have gone on for minutes that takes longer than a
-//! frame may. So the picture does not wait: right after a deed it shows the last run, with the deed on top. Up to the
-//! deed both runs are the same. The new one is there as soon as the browser has painted.
+//! Each user action recomputes the run from the start. After a few minutes of playback that takes longer than a frame,
+//! so the view does not wait: it first shows the cached run with the action overlaid. The two runs are identical up to
+//! the action. The new run is computed once the browser has painted.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -18,25 +18,25 @@ use super::view_model::Record;
 use crate::lab_kit::sim::live_params::phases;
 use crate::lab_kit::sim::scenario::Scripted;
 
-/// How long the browser has to paint a deed before the run is computed, in milliseconds: a frame.
+/// Delay before recomputing, in milliseconds: one frame, so that the browser can paint the action.
 const PAINT_MS: u32 = 20;
-/// How far a run is computed ahead of what is shown, at least. A long one is computed further ahead, and so less often.
+/// Minimum time to simulate beyond the playhead. A long run is simulated further ahead, and so recomputed less often.
 const AHEAD: Tick = Tick(300_000);
-/// How far ahead it has to be known.
+/// The run is recomputed when less than this remains ahead of the playhead.
 const KNOWN: Tick = Tick(60_000);
 /// Later than any run.
 pub const NEVER: Tick = Tick(u64::MAX);
 
-/// A run as far as it is known.
+/// The run to display, which may not reflect the latest user actions yet.
 #[derive(Clone)]
 pub struct Played {
     pub record: Rc<Record>,
     pub deeds: Rc<Vec<Deed>>,
-    /// From when on the record lacks what a reader did.
+    /// The time from which `model` lacks user actions; [`NEVER`] if it is up to date.
     pub known: Tick,
 }
 
-/// The run of a lab's page, with the one that was computed last.
+/// The current configuration and the most recently simulated run.
 struct LivingRun<C> {
     config: C,
     deeds: Rc<Vec<Deed>>,
@@ -53,7 +53,7 @@ impl<C: Living> LivingRun<C> {
         LivingRun { deeds: Rc::new(deeds_of(&config)), computed: config.clone(), config, until, record }
     }
 
-    /// Follows a reader who may have done something. What he did is on top of the last run if that can still be shown.
+    /// Returns the run for `config`. With `allow_stale`, reuses the cached run if only the user actions differ.
     fn follow(&mut self, config: &C, now: Tick, can_wait: bool) -> Played {
         let config = lasting(config);
         if config != self.config {
@@ -73,7 +73,7 @@ impl<C: Living> LivingRun<C> {
     }
 }
 
-/// The run of a page, as far as its time has come and a little further.
+/// Returns the run for `config`, simulated to a little beyond the clock's time.
 #[hook]
 pub fn use_played<C: Living>(config: &C, clock: &Clock) -> Played {
     let run = use_mut_ref(|| None::<LivingRun<C>>);
@@ -97,14 +97,15 @@ pub fn use_played<C: Living>(config: &C, clock: &Clock) -> Played {
     played
 }
 
-/// All that a run depends on, however far it is.
+/// Strips the playhead and the current time, leaving only what determines the run.
 fn lasting<C: Scripted>(config: &C) -> C {
     let mut run = config.timeless();
     run.script_mut().live.until = None;
     run
 }
 
-/// Until when two runs are the same: up to the first deed that only one of them has. None where anything else differs.
+/// Returns the time of the first user action that only one configuration has, or `None` if they differ in anything
+/// else.
 fn same_until<C: Scripted>(one: &C, other: &C) -> Option<Tick> {
     if one == other {
         return Some(NEVER);
@@ -122,13 +123,13 @@ fn same_until<C: Scripted>(one: &C, other: &C) -> Option<Tick> {
     is_rest_same.then_some(steps.min(changes))
 }
 
-/// The time of the first thing that only one of two lists has.
+/// Returns the time of the first element at which two lists differ.
 fn first_difference<T: PartialEq>(one: &[T], other: &[T], at: fn(&T) -> Tick) -> Tick {
     let n_same = one.iter().zip(other).take_while(|(one, other)| one == other).count();
     one.get(n_same).into_iter().chain(other.get(n_same)).map(at).min().unwrap_or(NEVER)
 }
 
-/// What the tests of every lab's run ask.
+/// Cache checks shared by the tests of every live lab.
 #[cfg(test)]
 pub mod testing {
     use super::*;
@@ -136,7 +137,7 @@ pub mod testing {
     use crate::lab_kit::live::view_model::Felt;
     use crate::lab_kit::sim::live_params::begin;
 
-    /// What can be seen of a run before a time: who got what, what each server held, which messages had arrived.
+    /// Serialises what is visible before a time: client results, delivered messages and stored values.
     fn seen(record: &Record, before: Tick) -> String {
         let felt = record.felt.iter().filter(|felt| felt.heard < before);
         let felt = felt.map(|Felt { row, asked, heard, feeling, values, .. }| (row, asked, heard, feeling, values));
@@ -157,8 +158,8 @@ pub mod testing {
         seen
     }
 
-    /// Holds that the run which is shown right after a deed is that of the link up to then, and the link's own run a
-    /// frame later.
+    /// Asserts that the optimistic run matches the real one up to the action, and that the recomputed run matches a
+    /// replay of its URL.
     pub fn check_what_is_kept<C: Living>() {
         for goal in C::GOALS {
             let (config, _) = begin_so::<C>(goal.solution);

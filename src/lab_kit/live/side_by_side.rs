@@ -1,4 +1,4 @@
-//! Several systems side by side, with the same people and the same deeds.
+//! Helpers for labs that run several systems side by side, with the same clients and user actions.
 
 use std::rc::Rc;
 
@@ -9,7 +9,7 @@ use faultline_model::protocol::Protocol;
 
 use super::view_model::{Card, Look, Server};
 
-/// A server that holds one value, as a card that looks so.
+/// Returns the view of a server that stores a single value, drawn in `style`.
 pub fn holds<P: Protocol>(protocol: &P, moment: &Moment<P>, look: Look) -> Server {
     let holdings = protocol.holdings(moment.state);
     let held = holdings.iter().find(|holding| !holding.is_hint).map(|holding| Value::number(Some(&holding.value)));
@@ -17,7 +17,7 @@ pub fn holds<P: Protocol>(protocol: &P, moment: &Moment<P>, look: Look) -> Serve
     Server { is_down: !moment.is_up, cards, ..Server::default() }
 }
 
-/// One short name for several runs, from that of each.
+/// Combines the fingerprints of several runs into one.
 pub fn named_together(names: Vec<String>) -> Rc<dyn Fn() -> String> {
     Rc::new(move || {
         let mut hash = Fnv1a::default();

@@ -1,4 +1,4 @@
-//! Where things stand at a time: what each server holds and what troubles it, and which cables are cut.
+//! The state of the cluster at one time: each server's data and faults, and which links are down.
 
 use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
@@ -7,16 +7,16 @@ use super::actions::{Deed, What, is_cut, troubles};
 use super::layout::Board;
 use super::view_model::{Look, Panel, Server};
 
-/// What only changes when something happens.
+/// The part of the cluster view that changes only on events.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Standing {
     pub servers: Vec<Server>,
-    /// Whether each cable is cut, by its place on the board.
+    /// Whether each link is partitioned, by its index in the layout.
     pub cut: Vec<bool>,
 }
 
 impl Standing {
-    /// What a panel shows at a time, after these deeds. It lacks those from `known` on.
+    /// Returns a panel's state at `at`. Actions from `stale_from` on are not in `panel` yet, and are overlaid.
     pub fn at(panel: &Panel, board: &Board, deeds: &[Deed], at: Tick, known: Tick) -> Standing {
         let newest = panel.newest.at(at).copied().unwrap_or_default();
         let shown = panel.servers.iter().take(board.servers.len());
@@ -43,7 +43,6 @@ impl Standing {
         Standing { servers, cut }
     }
 
-    /// Whether a server is down.
     pub fn is_down(&self, server: u8) -> bool {
         self.servers.get(usize::from(server)).is_some_and(|server| server.is_down)
     }

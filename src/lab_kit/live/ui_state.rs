@@ -1,24 +1,25 @@
-//! What a reader looks at, beside the time: nothing that a run depends on.
+//! UI state of the live-mode page. The run does not depend on it.
 
 use std::rc::Rc;
 
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-/// What is kept between renderings.
+/// Goal progress, selection and open menu.
 #[derive(Clone, Copy, Default, PartialEq)]
 pub struct Glance {
-    /// How many goals were reached, and when the last one was.
+    /// Number of goals solved.
     pub n_solved: usize,
+    /// When the last goal was solved.
     pub since: Tick,
     pub is_hinted: bool,
-    /// The mark whose moment is shown.
+    /// Index of the selected result in the history chart.
     pub picked: Option<usize>,
-    /// The server whose rare deeds are shown.
+    /// The server whose menu is open.
     pub more: Option<u8>,
 }
 
-/// A change to it, whatever it is by then: some parts of the page are older than others.
+/// An update to the latest state. It is a closure because memoised callbacks may have captured an older state.
 pub struct Turn(Box<dyn FnOnce(&mut Glance)>);
 
 impl Reducible for Glance {
@@ -31,7 +32,7 @@ impl Reducible for Glance {
     }
 }
 
-/// The way to change it.
+/// Dispatcher for updates to [`LiveUiState`].
 pub type Turner = UseReducerDispatcher<Glance>;
 
 pub fn turn(to: &Turner, change: impl FnOnce(&mut Glance) + 'static) {

@@ -1,43 +1,42 @@
-//! What happened in a living run, as its picture tells it: who sent what along which cable, what each server held, and
-//! what people got.
+//! The view model of a live run: messages, server states and client results over time.
 //!
-//! All of it is sorted by time, so a picture of any moment takes a few searches, however long the run is.
+//! Everything is sorted by time, so rendering any instant takes a few binary searches, however long the run is.
 
 use std::rc::Rc;
 
 use faultline_model::tick::Tick;
 
-/// Who stands at the end of a cable.
+/// A client or server in the cluster view.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum End {
-    /// By the number of the client: 0 is Ana.
+    /// A client by number; 0 is Ana.
     Person(u8),
     Server(u8),
 }
 
-/// A value as a card.
+/// A value, drawn as a card.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Card {
     pub value: i64,
     pub look: Look,
 }
 
-/// What a card says of its value.
+/// The status of a value, which determines how its card is drawn.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Look {
-    /// The newest one that was confirmed, or newer.
+    /// At least as new as the latest acknowledged value.
     New,
-    /// Something newer is confirmed elsewhere.
+    /// A newer value has been acknowledged.
     Old,
-    /// An entry of a log, which is never out of date.
+    /// A committed log entry, which never becomes stale.
     Firm,
-    /// Written, and not confirmed yet.
+    /// Written but not yet acknowledged.
     Soft,
-    /// Somebody was wronged by it.
+    /// Part of an anomaly that a client saw.
     Wrong,
 }
 
-/// What a message shows.
+/// The symbol drawn for a message in flight.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Sign {
     Card(Card),
@@ -46,57 +45,57 @@ pub enum Sign {
     No,
 }
 
-/// A message along a cable.
+/// A message travelling along one link.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Hop {
     pub from: End,
     pub to: End,
     pub sent: Tick,
-    /// When it arrives, or would.
+    /// Arrival time, had the message not been lost.
     pub due: Tick,
-    /// When it was lost, if it was.
+    /// The time at which the message was lost, if it was.
     pub lost: Option<Tick>,
     pub sign: Sign,
     /// Whether it belongs to a write.
     pub is_write: bool,
-    /// Whether somebody's answer was made from it.
+    /// Whether this reply contributed to a client's result.
     pub counts: bool,
 }
 
-/// A server at a time.
+/// A server's displayed state at one time.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Server {
     pub is_down: bool,
     pub leads: bool,
-    /// Short lines beside the name: `leader`, `term 3`.
+    /// Short labels next to the name: `leader`, `term 3`.
     pub notes: Vec<String>,
-    /// What it holds, in order; nothing where it misses what others have.
+    /// Stored values in order; `None` for an entry that only other servers have.
     pub cards: Vec<Option<Card>>,
 }
 
-/// How somebody feels.
+/// A client's facial expression.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Mood {
     #[default]
     Calm,
     Good,
-    /// There was no answer, or no.
+    /// The request timed out or was refused.
     Empty,
-    /// Wronged.
+    /// The client saw an anomaly.
     Bad,
 }
 
-/// What somebody says.
+/// The content of a client's speech bubble.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Speech {
-    /// Empty for somebody who says nothing.
+    /// Empty if there is no bubble.
     pub text: &'static str,
     pub cards: [Option<Card>; 2],
     pub second: Second,
     pub mood: Mood,
 }
 
-/// A second line, where something is wrong.
+/// The second line of a speech bubble, which describes an anomaly.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Second {
     #[default]
@@ -105,50 +104,49 @@ pub enum Second {
     IsGone,
 }
 
-/// What an answer was like.
+/// The outcome of an operation from the client's point of view.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Feeling {
     Fine,
-    /// No answer, or a refusal.
+    /// Timed out or refused.
     Nothing,
-    /// An old value, or more money than there was.
+    /// A stale read or an overdraft.
     Wronged,
 }
 
-/// An answer that somebody got, or did not get: a mark of the strip.
+/// The client-observed result of an operation, drawn as a mark in the history chart.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Felt {
-    /// The row of the strip.
+    /// Row in the history chart.
     pub row: u8,
-    /// Whether it was a read.
     pub is_read: bool,
     pub asked: Tick,
     pub heard: Tick,
     pub feeling: Feeling,
     pub values: [Option<i64>; 2],
-    /// How long somebody waited, where the length of the mark says so.
+    /// The latency, for labs that show it as the width of the mark.
     pub wait: Option<Tick>,
-    /// When it turned out that what was saved is gone.
+    /// When this acknowledged write was found to be lost.
     pub gone: Option<Tick>,
-    /// Whether somebody else was refused meanwhile.
+    /// Whether another client was refused in the meantime.
     pub has_refusal: bool,
-    /// What the mark says in words.
+    /// Text alternative of the mark.
     pub caption: String,
 }
 
-/// Something that lasted: a line in a row of the strip.
+/// An interval, drawn as a bar in a row of the history chart.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Band {
     pub row: u8,
     pub from: Tick,
-    /// None if it still lasts.
+    /// `None` if the interval has not ended.
     pub to: Option<Tick>,
     pub text: String,
-    /// Whether it is a fault; otherwise it is as it should be.
+    /// Whether the interval is a fault rather than normal operation.
     pub is_fault: bool,
 }
 
-/// A value that changes, with when it did.
+/// A step function of time, stored as its changes.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Track<T>(Vec<(Tick, T)>);
 
@@ -159,7 +157,7 @@ impl<T> Default for Track<T> {
 }
 
 impl<T> Track<T> {
-    /// The value is this from now on.
+    /// Sets the value from `at` on. Times must not decrease.
     pub fn push(&mut self, at: Tick, value: T)
     where
         T: PartialEq,
@@ -171,86 +169,86 @@ impl<T> Track<T> {
         }
     }
 
-    /// The times at which it changed.
+    /// Returns the times at which the value changes.
     pub fn times(&self) -> impl Iterator<Item = Tick> {
         self.0.iter().map(|(at, _)| *at)
     }
 
-    /// The value at a time, if there was one by then.
+    /// Returns the value at `at`, or `None` before the first one.
     pub fn at(&self, at: Tick) -> Option<&T> {
         let n = self.0.partition_point(|(from, _)| *from <= at);
         self.0[..n].last().map(|(_, value)| value)
     }
 }
 
-/// One of the systems in the picture.
+/// The view model of one system. Comparison labs show several side by side.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Panel {
-    /// Empty where there is only one.
+    /// Empty if there is only one panel.
     pub title: &'static str,
-    /// A number that sums it up so far, what it counts, and whether that is bad.
+    /// A running total: the number, its description, and whether it is bad.
     pub tally: Track<(String, String, bool)>,
-    /// By the time of sending.
+    /// Sorted by send time.
     pub hops: Vec<Hop>,
     pub servers: Vec<Track<Server>>,
-    /// Who leads, if anybody does.
+    /// The current leader, if any.
     pub leader: Track<u8>,
-    /// The newest value that was confirmed: older ones are drawn as such.
+    /// The latest acknowledged value. Older values are drawn as stale.
     pub newest: Track<i64>,
-    /// By person.
+    /// Speech bubbles, indexed by client.
     pub says: Vec<Track<Speech>>,
 }
 
-/// All that the page shows of a run.
+/// Everything that live mode displays about a run.
 #[derive(Clone)]
 pub struct Record {
     pub panels: Vec<Panel>,
-    /// By the time of the answer.
+    /// Sorted by response time.
     pub felt: Vec<Felt>,
     pub bands: Vec<Band>,
-    /// Why somebody got what he got, by the place of the mark, in a sentence.
+    /// Explains the result with the given index in a sentence.
     pub why: Rc<dyn Fn(usize) -> String>,
-    /// A short name of the whole run.
+    /// Computes the run's fingerprint.
     pub fingerprint: Rc<dyn Fn() -> String>,
 }
 
 impl Record {
-    /// A run whose marks each have a sentence that says why, in any order.
+    /// Creates a view model from results in any order, each with its explanation.
     pub fn of(panels: Vec<Panel>, mut marks: Vec<(Felt, String)>, fingerprint: Rc<dyn Fn() -> String>) -> Record {
         marks.sort_by_key(|(felt, _)| felt.heard);
         let (felt, why): (Vec<Felt>, Vec<String>) = marks.into_iter().unzip();
         Record { panels, felt, bands: Vec::new(), why: Rc::new(move |place| why[place].clone()), fingerprint }
     }
 
-    /// How many marks there are at a time.
+    /// Returns how many operations have returned by `at`.
     pub fn n_felt(&self, at: Tick) -> usize {
         self.felt.partition_point(|felt| felt.heard <= at)
     }
 }
 
 impl Felt {
-    /// Whether somebody is wronged by a time.
+    /// Returns whether the result is known to be an anomaly or a lost write at `at`.
     pub fn is_wrong(&self, at: Tick) -> bool {
         self.feeling == Feeling::Wronged || self.gone.is_some_and(|gone| gone <= at)
     }
 }
 
 impl Hop {
-    /// The same with its times moved.
+    /// Returns the hop with all its times mapped.
     pub fn moved(&self, to: impl Fn(Tick) -> Tick) -> Hop {
         Hop { sent: to(self.sent), due: to(self.due), lost: self.lost.map(&to), ..*self }
     }
 }
 
 impl Panel {
-    /// Messages among which are all that can be seen at a time, each with its place.
+    /// Returns a superset of the messages visible at `at`, with their indices.
     pub fn around(&self, at: Tick, seen_for: Tick) -> impl Iterator<Item = (usize, &Hop)> {
         let first = self.hops.partition_point(|hop| hop.sent + seen_for < at);
         let end = self.hops.partition_point(|hop| hop.sent <= at);
         (first..).zip(&self.hops[first.min(end)..end])
     }
 
-    /// The next time at which a message is sent or arrives.
+    /// Returns the next time at which a message is sent or arrives.
     pub fn next_after(&self, at: Tick) -> Option<Tick> {
         let n_sent = self.hops.partition_point(|hop| hop.sent <= at);
         let sent = self.hops.get(n_sent).map(|hop| hop.sent);
@@ -260,26 +258,26 @@ impl Panel {
 }
 
 impl Speech {
-    /// Words alone.
+    /// Creates a bubble with text only.
     pub fn words(text: &'static str, mood: Mood) -> Speech {
         Speech { text, mood, ..Speech::default() }
     }
 
-    /// Words and a value.
+    /// Creates a bubble with text and a value card.
     pub fn card(text: &'static str, value: i64, look: Look, mood: Mood) -> Speech {
         Speech { text, cards: [Some(Card { value, look }), None], mood, second: Second::None }
     }
 }
 
-/// How long somebody whose write is gone speaks of it, though she goes on writing.
+/// How long a client's bubble reports a lost write, even though the client keeps writing.
 const GRIEF: Tick = Tick(45_000);
 
-/// A panel in the making, with what people say while they ask and wait.
+/// Builds the speech bubbles of a panel from events in any order.
 #[derive(Default)]
 pub struct Draft {
-    /// What is said from when on, by person, in any order.
+    /// (client, start time, bubble), unsorted.
     says: Vec<(u8, Tick, Speech)>,
-    /// The same of what is gone, which outlasts the next requests.
+    /// Bubbles for lost writes, which override the bubbles of later requests.
     griefs: Vec<(u8, Tick, Speech)>,
 }
 
@@ -288,14 +286,14 @@ impl Draft {
         self.says.push((person, at, speech));
     }
 
-    /// Somebody finds that a write is gone that was saved.
+    /// Records that the client's acknowledged write of `value` was found to be lost at `at`.
     pub fn grieve(&mut self, person: u8, at: Tick, value: i64) {
         let card = Card { value, look: Look::Wrong };
         let speech = Speech { text: "My", cards: [Some(card), None], second: Second::IsGone, mood: Mood::Bad };
         self.griefs.push((person, at, speech));
     }
 
-    /// What each of so many people says.
+    /// Returns one time series of bubbles per client.
     pub fn speeches(mut self, n_people: u8) -> Vec<Track<Speech>> {
         self.says.sort_by_key(|(_, at, _)| *at);
         self.griefs.sort_by_key(|(_, at, _)| *at);

@@ -1,9 +1,12 @@
-//! A lab before a lecture hall: one screen with a question to vote on, the picture, and the way on.
+//! Presenter mode: a lab as a single lecture slide, with a question to vote on, the visualisation and a "next" button.
 //!
-//! [`Hall`] stands on every lab's page. As long as the page's link says that a hall looks on
-//! ([`present`](crate::ui::present)), it hears the presenter's [`remote`] and offers what has nothing to do with the
-//! lab, such as the whole screen. What the story looks like there ([`telling`]) is a part of the program of its own,
-//! which readers never load.
+//! It is the same page as usual. `present=` in the URL selects what is shown: a story step, a preset or challenge by
+//! id, or the lecturer's own question. It does not affect the run, so it is removed before the lab parses its query.
+//! The page is then scaled to fit the window (`static/css/fit.css`), as in an embed with `fit`.
+//!
+//! [`PresenterMode`] is mounted on every lab page. While the mode is on, it maps the keys of a presentation remote to
+//! buttons (`remote`) and shows lab-independent tools such as full screen. The story's slide view (`slides`) is a
+//! separate chunk, which students never load.
 
 mod remote;
 mod slides;
@@ -22,9 +25,9 @@ use crate::ui::lazy::{later, use_wanted};
 use crate::ui::presenter_link;
 use crate::ui::widgets::{changing, nothing};
 
-/// The root element has it while a hall looks on; the style sheet looks at it.
+/// Attribute set on the root element in presenter mode. Used by the style sheet.
 const PRESENTED: &str = "data-presented";
-/// The same for a page that has to fit into its window.
+/// Attribute set on the root element when the page must fit its window.
 const FITS: &str = "data-fit";
 
 later! { static TELLING: Telling = hall::hall_telling(slides::screen); }
@@ -34,23 +37,23 @@ pub struct TellingProps {
     pub telling: Telling,
 }
 
-/// It holds callbacks, which are new each time.
+/// Never equal: the props hold callbacks that are recreated on every render.
 impl PartialEq for TellingProps {
     fn eq(&self, _: &Self) -> bool {
         false
     }
 }
 
-/// A story, or a run of the lecturer's own, on the screen of a hall.
+/// The lazily loaded slide for a story step or the lecturer's own run.
 #[component]
 pub fn Screen(props: &TellingProps) -> Html {
     let telling = use_wanted(&TELLING);
-    // Remotes that send a space, and people who go by keyboard, begin at the button that leads on.
+    // Focus "next", for keyboard users and for remotes that send Space.
     use_effect(|| browser::focus_if_idle("[data-hall=next]:not([hidden])"));
     telling.of(&props.telling)
 }
 
-/// What belongs to the hall and not to the lab.
+/// The lab-independent part of presenter mode: key handling and the toolbar.
 #[component]
 pub fn Hall() -> Html {
     let site = use_site();
@@ -130,7 +133,7 @@ fn tool(act: &'static str, name: &'static str, sign: &'static str, onclick: Call
     }
 }
 
-/// The step of the lab's story that a hall is shown, from 0.
+/// Returns the zero-based story step that a `present=` value selects.
 pub fn nth_step(shown: Option<&Rc<str>>) -> Option<usize> {
     shown?.parse::<usize>().ok()?.checked_sub(1)
 }

@@ -1,4 +1,4 @@
-//! A presenter's remote: its buttons are keys of a keyboard. Each presses a button of the page.
+//! Keyboard handling for presentation remotes, which send ordinary key presses. Each key clicks a button on the page.
 
 use gloo::events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
@@ -7,24 +7,24 @@ use yew::prelude::*;
 
 use crate::platform::browser;
 
-/// The buttons that lead on and back, and that let a run stand: of a story, and of a run in which people go on and on.
+/// Selectors of the next, back and pause buttons, in a story and in live mode.
 const NEXT: &str = "[data-hall=next], .living .transport button";
 const BACK: &str = "[data-hall=back], .living .transport .plain";
 const PAUSE: &str = "[data-hall=pause]:not([hidden]), .player button, .living .transport button";
 const FILL: &str = "[data-hall=fill]";
 const LINK: &str = "[data-hall=link]";
-/// Where keys write, and where they press something.
+/// Selectors of the elements that consume typed text, and of those that Space or Enter activates.
 const TYPING: &str = "input[type=text], textarea, select";
 const PRESSED: &str = "button, a, input, summary, [role=button]";
-/// The number of hands for a choice.
+/// Selector of the vote count inputs.
 const VOTE: &str = "[data-vote]";
-/// Whether the screen is dark, so that everybody looks at the speaker.
+/// Attribute set on the root element while the screen is blanked.
 const DARK: &str = "data-dark";
 
-/// Listens to the remote as long as it is kept. `on_end` hears of Escape.
+/// Handles the remote's keys until the returned listeners are dropped. `on_end` is called on Escape.
 pub fn listen(on_end: Callback<()>) -> Option<[EventListener; 2]> {
     let window = web_sys::window()?;
-    // After a click the keys belong to the remote again, and not to what was clicked.
+    // After a mouse click, move the focus back to "next" so that the remote keeps working.
     let clicks = EventListener::new(&window, "click", |event| {
         let is_by_mouse = event.dyn_ref::<MouseEvent>().is_some_and(|event| event.detail() > 0);
         if is_by_mouse && !is_on(event, TYPING) {
@@ -39,7 +39,7 @@ pub fn listen(on_end: Callback<()>) -> Option<[EventListener; 2]> {
         }
         let key = event.key();
         let is_heard = match key.as_str() {
-            // Any key lights the screen again, and does nothing else.
+            // Any key unblanks the screen and does nothing else.
             _ if browser::has_root_attribute(DARK) => {
                 end();
                 true
@@ -48,7 +48,7 @@ pub fn listen(on_end: Callback<()>) -> Option<[EventListener; 2]> {
                 on_end.emit(());
                 true
             }
-            // A remote has no others: they lead on wherever the focus is.
+            // A remote may have no other keys, so these work wherever the focus is.
             "PageDown" => press(NEXT),
             "PageUp" => press(BACK),
             key if is_typing(event) => key == "Enter" && is_on(event, VOTE) && press(NEXT),
@@ -61,17 +61,16 @@ pub fn listen(on_end: Callback<()>) -> Option<[EventListener; 2]> {
     Some([clicks, keys])
 }
 
-/// Lights the screen again.
 pub fn end() {
     browser::set_root_attribute(DARK, None);
 }
 
-/// Darkens the screen.
+/// Blanks the screen, to turn the audience's attention to the speaker.
 pub fn darken() {
     browser::set_root_attribute(DARK, Some(""));
 }
 
-/// Does what a key stands for; whether it has a meaning.
+/// Runs a key's shortcut. Returns whether the key was handled.
 fn act(key: &str, event: &KeyboardEvent) -> bool {
     match key {
         "ArrowRight" | "ArrowDown" if !browser::is_in_field(event) => press(NEXT),
@@ -88,7 +87,7 @@ fn act(key: &str, event: &KeyboardEvent) -> bool {
     }
 }
 
-/// While the hall raises its hands, a letter leads to the number of that choice.
+/// During a vote, a letter focuses that choice's count input. Returns whether it did.
 fn begin_to_count(key: &str) -> bool {
     let letter = key.to_ascii_lowercase();
     let is_letter = letter.len() == 1 && letter.as_bytes()[0].is_ascii_lowercase();
@@ -103,13 +102,13 @@ fn begin_to_count(key: &str) -> bool {
     }
 }
 
-/// Whether a text is being typed. A letter in the number of a choice leads to another choice.
+/// Returns whether the key is text input. A letter in a vote count input is a shortcut to another choice instead.
 fn is_typing(event: &KeyboardEvent) -> bool {
     let is_letter = event.key().len() == 1 && event.key().as_bytes()[0].is_ascii_alphabetic();
     is_on(event, TYPING) && !(is_on(event, VOTE) && is_letter)
 }
 
-/// Whether an event happened within something that a selector finds.
+/// Returns whether the event's target is inside an element that matches `selector`.
 fn is_on(event: &Event, selector: &str) -> bool {
     let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
     target.is_some_and(|element| element.closest(selector).is_ok_and(|found| found.is_some()))
@@ -119,7 +118,7 @@ fn found(selector: &str) -> Option<web_sys::Element> {
     browser::document().and_then(|document| document.query_selector(selector).ok()?)
 }
 
-/// Presses a button, if it is there.
+/// Clicks a button. Returns whether it exists.
 fn press(selector: &str) -> bool {
     let button = found(selector).and_then(|button| button.dyn_into::<HtmlElement>().ok());
     if let Some(button) = &button {

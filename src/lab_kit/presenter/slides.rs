@@ -1,12 +1,12 @@
-//! What a lecture hall sees of a lab's story: ask, raise hands, watch, see who was right.
+//! A lab's story as lecture slides: ask, vote, watch the run, reveal the answer.
 //!
 //! ```text
 //! question ──Show it──▶ run ──(skip, or one moment back)──▶ answer ──▶ next question
 //! ```
 //!
-//! One button leads on, whatever comes next, and one leads back: a moment within the run, then the question, then the
-//! step before. So two keys of a remote are enough. Who has left the story shows a run of his own, below a question
-//! that he may write himself.
+//! One button always advances. Another goes back: first through the run, then to the question, then to the previous
+//! step. So a two-key remote is enough. Outside the story, the slide shows the lecturer's own run below an editable
+//! question.
 use faultline_model::tick::Tick;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -28,49 +28,47 @@ const PAUSE: &str = "Pause";
 const NEXT_QUESTION: &str = "Next question";
 const YOUR_QUESTION: &str = "Your question to the hall";
 
-/// Texts up to so many characters have large type, and up to so many smaller type.
+/// Maximum headline lengths, in characters, for the large and medium font sizes.
 const LARGE: usize = 80;
 const MEDIUM: usize = 130;
 
-/// In how many moves one gets back through a run.
+/// The number of "back" presses that rewind a whole run.
 const N_MOMENTS: u64 = 5;
 
-/// What a hall is told, whatever the lab.
+/// The lab-independent data needed to render a slide.
 #[derive(Clone)]
 pub struct Telling {
     pub lab: &'static str,
     pub steps: Vec<&'static Step>,
-    /// The step that is shown; none where the run is the lecturer's own.
+    /// The current step, or `None` for the lecturer's own run.
     pub at: Option<usize>,
-    /// Whether it has moved a setting, which stands beside the picture.
+    /// Whether the step changed a setting, whose control is then shown in the sidebar.
     pub has_marks: bool,
     pub votes: UseStateHandle<Votes>,
     pub site: Site,
-    /// What moves the lab's picture, if anything does.
+    /// The playhead, if the visualisation is animated.
     pub playhead: Option<Playhead>,
-    /// The order in which the choices of a question are shown.
+    /// Returns the display order of a question's choices.
     pub order_of: fn(&Step) -> Vec<usize>,
-    /// What the present step plays.
+    /// The segment that the current step plays.
     pub part: Option<Part>,
     /// Opens a step.
     pub on_go: Callback<usize>,
-    /// What follows the last step; none where that is another question.
+    /// Called after the last step. If `None`, the next preset follows instead.
     pub on_end: Option<Callback<()>>,
 }
 
-/// What is in the place of a run.
+/// The playback state of the slide's run.
 #[derive(Clone, Copy, PartialEq)]
 enum RunState {
     Plays,
-    /// It was stopped before its end.
     Stands,
     IsOver,
 }
 
-/// The parts of the screen.
+/// The content of a slide.
 struct Screen {
     headline: Html,
-    /// What stands beside the picture.
     beside: Html,
     class: &'static str,
     next: Option<(&'static str, Callback<MouseEvent>)>,
@@ -78,7 +76,7 @@ struct Screen {
     pause: Option<Callback<MouseEvent>>,
 }
 
-/// The story on the screen.
+/// Renders the current slide.
 pub fn screen(telling: &Telling) -> Html {
     let screen = match telling.at {
         Some(at) if telling.steps[at].is_question() => telling.question(at),
@@ -97,7 +95,7 @@ impl Telling {
         Screen {
             headline: headline(self.steps[at].say),
             beside: self.choices(at, true, false),
-            // Without a playhead the picture of a question from the list shows its answer.
+            // Without a playhead, a preset's visualisation would reveal the answer.
             class: if at == 0 && self.playhead.is_none() { "hall asks unseen" } else { "hall asks" },
             next: Some((SHOW_IT, self.to(at + 1))),
             back: at.checked_sub(1).map(|before| self.to(before)),
@@ -127,7 +125,7 @@ impl Telling {
         }
     }
 
-    /// A run of the lecturer's own, with what he asks of the hall.
+    /// Builds the slide for the lecturer's own run and question, or for a challenge.
     fn own(&self) -> Screen {
         let run = self.run();
         let next = self.playhead.as_ref().map(|_| match run {
@@ -137,7 +135,7 @@ impl Telling {
         });
         let shown = presenter_link::shown(&self.site).unwrap_or_default();
         let challenge = content::challenges_of(self.lab).iter().find(|challenge| challenge.id == shown);
-        // Until its lessons are there, nobody knows whether this is the name of one.
+        // Until the exercises have loaded, we cannot tell a challenge id from a custom question.
         let shown = if content::lessons(self.lab).is_some() { shown } else { presenter_link::ON.to_owned() };
         Screen {
             headline: challenge.map_or_else(|| self.own_question(&shown), |challenge| headline(challenge.goal)),
@@ -177,7 +175,7 @@ impl Telling {
         choices.view()
     }
 
-    /// After a story that has no end of its own, and after each question, comes a question of the lab.
+    /// Returns the "next" button after the last step: the story's own ending if it has one, otherwise the next preset.
     fn after_the_last(&self, step: &'static Step) -> Option<(&'static str, Callback<MouseEvent>)> {
         if let Some(on_end) = &self.on_end {
             return Some((step.next, on_end.reform(|_| ())));
@@ -192,7 +190,7 @@ impl Telling {
         ))
     }
 
-    // --- The run
+    // --- Playback
 
     fn until(&self, playhead: &Playhead) -> Tick {
         self.part.and_then(|part| part.until).unwrap_or(playhead.end).min(playhead.end)
@@ -220,7 +218,7 @@ impl Telling {
         })
     }
 
-    /// Plays the rest, as fast as the whole; or all of it anew.
+    /// Resumes playback at the segment's speed, or replays it if it has finished.
     fn go_on(&self) -> Callback<MouseEvent> {
         let Some(playhead) = self.playhead.clone() else { return Callback::noop() };
         let (from, until, lasts_ms) = (self.from(), self.until(&playhead), self.part.and_then(|part| part.lasts_ms));
@@ -232,7 +230,7 @@ impl Telling {
         })
     }
 
-    /// One moment back within the run; none at its beginning.
+    /// Returns a callback that rewinds the run by one step, or `None` at its start.
     fn moment_back(&self) -> Option<Callback<MouseEvent>> {
         let playhead = self.playhead.clone()?;
         let (from, until) = (self.from(), self.until(&playhead));
@@ -249,7 +247,7 @@ impl Telling {
         }
     }
 
-    // --- The screen
+    // --- Rendering
 
     fn view(&self, screen: Screen) -> Html {
         let number = |nth: usize| {
@@ -287,12 +285,11 @@ impl Telling {
     }
 }
 
-/// What stands large on the screen.
 fn headline(text: &'static str) -> Html {
     html! { <p class={size(text)}>{ changing(text) }</p> }
 }
 
-/// The longer a text, the smaller its type.
+/// Returns the font size class for a headline: the longer, the smaller.
 fn size(text: &str) -> &'static str {
     match text.chars().count() {
         n if n <= LARGE => "large",

@@ -1,19 +1,19 @@
-//! How a lecture hall votes: the raised hands for each choice, as the lecturer counts them.
+//! Audience votes in presenter mode: the lecturer counts raised hands and enters a number for each choice.
 //!
-//! They last as long as the page, and no link has them.
+//! Votes are kept in memory only, not in the URL.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// More hands than any hall has.
+/// Maximum votes for one choice.
 const HANDS_MAX: u16 = 9_999;
 
-/// The raised hands for the choices of each question.
+/// Vote counts for each question's choices.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Votes(Vec<(usize, Vec<u16>)>);
 
 impl Votes {
-    /// The hands for the `n` choices of a question, in the order in which they are shown.
+    /// Returns the counts for a question's `n` choices, in display order.
     pub fn of(&self, question: usize, n: usize) -> Vec<u16> {
         let mut hands = self.0.iter().find(|(of, _)| *of == question).map_or_else(Vec::new, |(_, hands)| hands.clone());
         hands.resize(n, 0);
@@ -26,35 +26,34 @@ impl Votes {
     }
 }
 
-/// What a lecturer typed, as a number of hands.
+/// Parses a typed vote count, ignoring everything but digits.
 fn counted(text: &str) -> u16 {
     let digits: String = text.chars().filter(char::is_ascii_digit).collect();
     if digits.is_empty() { 0 } else { digits.parse().unwrap_or(HANDS_MAX).min(HANDS_MAX) }
 }
 
-/// What a hall calls each choice: A, B, C; or 1, 2, 3 where the choices speak of servers, which have letters, too.
+/// Returns the choice labels: A, B, C, or 1, 2, 3 if the choices mention servers, which are also named by letters.
 fn signs(texts: &[&str]) -> Vec<char> {
     let is_server = |word: &str| matches!(word.trim_end_matches(['.', ',']), "A" | "B" | "C" | "D" | "E");
-    // A sentence may begin with an article.
+    // Skip the first word, which may be the article "A".
     let names_server = |text: &&str| is_server(text) || text.split(' ').skip(1).any(is_server);
     let first = if texts.iter().any(names_server) { b'1' } else { b'A' };
     (first..).take(texts.len()).map(char::from).collect()
 }
 
-/// The choices of a question, each with its sign, its hands and their bar.
+/// A question's choices, each with a label, a vote count and a bar.
 pub struct Choices<'a> {
     pub votes: &'a UseStateHandle<Votes>,
     pub question: usize,
-    /// As they are shown.
+    /// The choices in display order.
     pub texts: Vec<&'static str>,
-    /// The place of the right one, once the run has shown it.
+    /// The index of the correct choice, once it is revealed.
     pub right: Option<usize>,
-    /// Whether hands are still being raised.
+    /// Whether voting is still open.
     pub is_open: bool,
 }
 
 impl Choices<'_> {
-    /// The list.
     pub fn view(&self) -> Html {
         let hands = self.votes.of(self.question, self.texts.len());
         let signs = signs(&self.texts);
@@ -92,7 +91,7 @@ impl Choices<'_> {
         }
     }
 
-    /// How many saw it coming.
+    /// Summarises how many voted for the correct choice.
     fn tally(&self, hands: &[u16]) -> String {
         let all: u32 = hands.iter().copied().map(u32::from).sum();
         match self.right {
@@ -101,7 +100,7 @@ impl Choices<'_> {
         }
     }
 
-    /// A number that is typed, or moved one by one.
+    /// Renders a count input with decrement and increment buttons.
     fn counter(&self, place: usize, name: char, n: u16) -> Html {
         let set = {
             let (votes, question, n_choices) = (self.votes.clone(), self.question, self.texts.len());
@@ -119,11 +118,11 @@ impl Choices<'_> {
         let oninput = Callback::from(move |event: InputEvent| {
             let field: HtmlInputElement = event.target_unchecked_into();
             let n = counted(&field.value());
-            // What is no digit goes at once.
+            // Strip non-digits immediately.
             field.set_value(&shown(n));
             set(n);
         });
-        // Its key leads here.
+        // The shortcut key that focuses this input.
         let key = char::from(b'a' + place.min(25) as u8);
         html! {
             <span class="hands">
@@ -140,7 +139,7 @@ impl Choices<'_> {
     }
 }
 
-/// An empty field says more than a nought.
+/// Formats a count, leaving zero blank.
 fn shown(n: u16) -> String {
     if n > 0 { n.to_string() } else { String::new() }
 }

@@ -1,4 +1,4 @@
-//! What a run came to for its clients: beside the verdicts, who was answered and how fast, and which writes conflict.
+//! Client-side statistics of a run, for comparing systems: availability, latency and conflicting writes.
 
 use std::rc::Rc;
 
@@ -12,7 +12,7 @@ use faultline_model::world::{Run, Setup, run};
 use super::Experiment;
 use super::conflicts::{Carries, Conflict, Knowledge};
 
-/// A run with all that is compared between systems.
+/// A run with the statistics by which systems are compared.
 #[derive(Clone, PartialEq)]
 pub struct Account {
     pub experiment: Experiment,
@@ -21,22 +21,22 @@ pub struct Account {
     pub latency: Option<Latencies>,
 }
 
-/// How long the operations took that were answered.
+/// Latencies of the operations that were answered.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Latencies {
-    /// The middle one; of two the longer.
+    /// The upper median.
     pub median: Tick,
     pub slowest: Tick,
 }
 
 impl Account {
-    /// Runs a scenario. The first `n_homes` replicas hold every key; `is_united` says whether readers of several sets
-    /// get their union.
+    /// Runs a scenario. The first `n_homes` replicas store every key. `merges` says whether a read of several sets
+    /// returns their union.
     pub fn of<P: Carries + 'static>(protocol: &P, setup: &Setup, n_homes: u8, is_united: bool) -> Account {
         Account::judged(protocol, run(protocol, setup), n_homes, is_united)
     }
 
-    /// The same of a scenario that was run.
+    /// Computes the statistics of a finished run.
     pub fn judged<P: Carries + 'static>(protocol: &P, done: Run<P>, n_homes: u8, is_united: bool) -> Account {
         let knowledge = Knowledge::of(&done.trace);
         let mut account = Account::without_conflicts(Experiment::after(protocol, done, n_homes).united(is_united));
@@ -49,8 +49,8 @@ impl Account {
             Conflict { first, second, ending }
         };
         let took_effect = |write: &Operation| {
-            // Without its answer, what a write was made from is known only where it is made when it is asked for. In
-            // other protocols, it has to be seen by what it did.
+            // Without a response, a write's causal past is known only if the protocol fixes it at request time. In
+            // other protocols the write must show through its effects.
             let is_lost = |other: &OpId| recording.operations()[other.0 as usize].key == write.key;
             let is_told = P::IS_MADE_WHEN_ASKED || lost.iter().any(is_lost);
             write.outcome.is_done() || is_told && is_served(experiment, write)
@@ -60,19 +60,20 @@ impl Account {
         account
     }
 
-    /// The same without looking for conflicts: what a page shows first needs none, and who finds them is fetched later.
+    /// Computes the statistics without conflict detection, which the first render does not need and which is in a
+    /// lazily loaded chunk.
     pub fn without_conflicts(experiment: Experiment) -> Account {
         let recording = &*experiment.recording;
         let (shares, latency) = (shares(recording), Latencies::of(recording.operations()));
         Account { conflicts: Rc::from([]), shares, latency, experiment }
     }
 
-    /// The operations, in the order of invocation.
+    /// Returns the operations in order of invocation.
     pub fn operations(&self) -> &[Operation] {
         self.experiment.recording.operations()
     }
 
-    /// How many operations ended without an answer.
+    /// Returns how many operations were refused, failed or timed out.
     pub fn n_refused(&self) -> usize {
         let is_refused = |operation: &&Operation| {
             matches!(operation.outcome, Outcome::Refused { .. } | Outcome::Failed { .. } | Outcome::TimedOut)
@@ -80,24 +81,25 @@ impl Account {
         self.operations().iter().filter(is_refused).count()
     }
 
-    /// How many violations of a property there are.
+    /// Returns the number of violations of a property.
     pub fn n_violations(&self, property: Property) -> usize {
         self.experiment.verdict(property).map_or(0, |verdict| verdict.violations.len())
     }
 
-    /// Whether a write was acknowledged and is lost.
+    /// Returns whether a write was acknowledged and then lost.
     pub fn is_lost(&self, write: OpId) -> bool {
         lost(&self.experiment).contains(&write)
     }
 
-    /// Whether the operation is the one that went wrong in a violation of a property.
+    /// Returns whether the operation is the offending one in a violation of `property`.
     pub fn is_wrong(&self, operation: &Operation, property: Property) -> bool {
         let violations = self.experiment.verdict(property).map_or(&[][..], |verdict| verdict.violations.as_slice());
         violations.iter().any(|violation| violation.operations.first() == Some(&operation.id))
     }
 
-    /// The same request as one of another system's run: the client's so-and-so-manieth. Requests queue at their
-    /// client, so they may begin at other times there, but never in another order.
+    /// Finds the operation in this run that corresponds to `request` in another system's run: the same client's nth.
+    ///
+    /// Requests queue at their client, so their start times may differ between runs, but their order cannot.
     pub fn counterpart(&self, of: &Operation, operations: &[Operation]) -> Option<&Operation> {
         let is_same_client = |operation: &&Operation| operation.client == of.client;
         let number = operations.iter().filter(is_same_client).position(|operation| operation.id == of.id)?;
@@ -105,13 +107,13 @@ impl Account {
     }
 }
 
-/// Whether a replica that is up serves what the write made.
+/// Returns whether a running replica serves the write's value.
 fn is_served(experiment: &Experiment, write: &Operation) -> bool {
     let up = experiment.replicas.iter().filter(|(_, is_up)| *is_up);
     up.flat_map(|(holdings, _)| holdings).any(|holding| holding.write == write.id && !holding.is_hint)
 }
 
-/// The acknowledged writes that are nowhere.
+/// Returns the acknowledged writes that no replica has.
 fn lost(experiment: &Experiment) -> Vec<OpId> {
     let verdict = experiment.verdict(Property::NoAckedWriteLost);
     let violations = verdict.map_or(&[][..], |verdict| verdict.violations.as_slice());
@@ -119,7 +121,7 @@ fn lost(experiment: &Experiment) -> Vec<OpId> {
 }
 
 impl Latencies {
-    /// Of these operations; none if none was answered.
+    /// Computes the latencies, or returns `None` if no operation was answered.
     pub fn of(operations: &[Operation]) -> Option<Latencies> {
         let mut took: Vec<Tick> = Vec::new();
         for operation in operations.iter().filter(|operation| operation.outcome.is_answer()) {

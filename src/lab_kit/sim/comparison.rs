@@ -1,5 +1,4 @@
-//! What came of the requests under systems side by side: what each client saw, which writes conflicted, what was
-//! promised.
+//! Panels that compare systems side by side: client results, conflicting writes and verdicts.
 
 use faultline_model::history::Operation;
 use yew::prelude::*;
@@ -13,10 +12,10 @@ use crate::ui::widgets::{hint, panel};
 use crate::viz::playback::Playhead;
 use crate::viz::verdicts::verdicts_with;
 
-/// A system's name and what its run came to.
+/// A system's name and statistics.
 pub type Named<'a> = (&'static str, &'a Account);
 
-/// A row a request, a column a system.
+/// Renders a table of client results with a row per request and a column per system.
 pub fn seen(sides: &[Named], playhead: &Playhead) -> Html {
     let Some((_, first)) = sides.first() else { return Html::default() };
     let row = |operation: &Operation| {
@@ -29,7 +28,7 @@ pub fn seen(sides: &[Named], playhead: &Playhead) -> Html {
     panel("seen", strings::SEEN, vec![table(strings::SEEN, &columns, rows), hint(strings::SEEN_HINT)])
 }
 
-/// The request, as a button that goes there.
+/// Renders a request as a button that moves the playhead to it.
 fn go_to(operation: &Operation, playhead: &Playhead) -> Html {
     let (playhead, at) = (playhead.clone(), operation.invoked);
     let onclick = Callback::from(move |_| playhead.go(at));
@@ -42,7 +41,7 @@ fn answer(side: &Account, operation: &Operation, first: &Account) -> Html {
     html! { <span {class}>{ text }</span> }
 }
 
-/// The conflicting writes and what became of them.
+/// Renders each system's conflicting writes and how they were resolved.
 pub fn healing(sides: &[Named]) -> Html {
     let of_side = |(name, side): &Named| {
         let sentences = side.conflicts.iter().map(|conflict| strings::conflict(conflict, side.operations()));
@@ -61,12 +60,12 @@ pub fn healing(sides: &[Named]) -> Html {
     panel("healing", strings::HEALING, vec![list, hint(strings::HEALING_HINT)])
 }
 
-/// What was promised, and whether it holds, for each system.
+/// Renders each system's verdicts.
 pub fn promises(sides: &[Named], playhead: &Playhead) -> Html {
     promises_with(sides, playhead, &|_, _| Html::default())
 }
 
-/// The same with `more` in each verdict of each system.
+/// Like [`verdict_table`], and appends the output of `more` to each verdict.
 pub fn promises_with(sides: &[Named], playhead: &Playhead, more: &Breaking) -> Html {
     let of_side = |(at, (name, side)): (usize, &Named)| {
         let ranked = ranked(&side.experiment);

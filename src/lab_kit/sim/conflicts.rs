@@ -1,14 +1,16 @@
-//! Conflicting writes: both took effect, and neither was made by somebody who could have known of the other. A write
-//! took effect if it was acknowledged, or if replicas serve it although its client got no answer.
+//! Detects write conflicts by tracking causality through a trace.
 //!
-//! What a replica can know of a key follows the messages: whatever carries a value carries all that its sender knows of
-//! the key (Lamport's *happened before*, 1978, for one key at a time). A write knows what its coordinator knows when it
-//! is made: without a leader when the coordinator is asked, otherwise by the time of the answer. And whoever writes a
-//! value brings along what it has itself seen of the key, at whatever replica. Where a majority agrees on each write,
-//! of any two acknowledged ones the later knows the earlier, since two majorities share a replica; so this finds none
-//! there, though it is not told who runs.
+//! Two writes conflict if both took effect and neither happened before the other. A write took effect if it was
+//! acknowledged, or if replicas serve it although its client got no response.
 //!
-//! Left out: writes after the first [`WRITES_MAX`] of a run.
+//! Causality is Lamport's *happened before* (1978), tracked per key: a message that carries a value carries everything
+//! its sender knows about that key. A write depends on what its coordinator knows at request time (leaderless) or at
+//! response time (other protocols), and on what its client has seen of the key at any replica.
+//!
+//! If a majority agrees on each write, any two acknowledged writes are ordered, because two majorities share a replica.
+//! So no conflicts are found there, without any protocol-specific rule.
+//!
+//! Writes after the first [`WRITES_MAX`] of a run are ignored.
 
 use faultline_model::history::{Command, Operation, Value};
 use faultline_model::ids::{Endpoint, OpId, Word};
@@ -16,10 +18,10 @@ use faultline_model::protocol::{Holding, Protocol};
 use faultline_model::protocols::{caspaxos, leaderless, multi_leader, single_leader};
 use faultline_model::trace::{EventKind, Payload, Trace};
 
-/// How many writes of a run are followed.
+/// The number of writes tracked per run.
 pub const WRITES_MAX: usize = 64;
 
-/// Two writes to a key that took effect, neither of which could know of the other.
+/// Two concurrent writes to a key that both took effect.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Conflict {
     pub first: OpId,
@@ -27,30 +29,30 @@ pub struct Conflict {
     pub ending: Ending,
 }
 
-/// What is left of a conflict at the end of the run.
+/// The state of a conflict at the end of the run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Ending {
     /// The replicas still differ.
     Apart,
-    /// This one is lost, though neither came before the other.
+    /// This write is lost, although neither write preceded the other.
     Lost(OpId),
-    /// This one was answered before the other began, which took its place. The other's coordinator did not know it, and
-    /// a replica that confirmed both did: nothing is lost.
+    /// This write completed before the other began, and was overwritten by it. The other's coordinator did not know of
+    /// it, but a replica that acknowledged both did, so nothing is lost.
     Overwritten(OpId),
-    /// Both are there, side by side.
+    /// Both are kept as siblings.
     Siblings,
-    /// Both are in one value.
+    /// Both were merged into one value.
     United,
-    /// A later write that knew both stands in their place.
+    /// A later write that depends on both replaced them.
     Replaced,
 }
 
-/// A protocol whose messages say what they tell of keys.
+/// A protocol whose messages can be traced for causality.
 pub trait Carries: Protocol {
-    /// Whether a write is made from what its coordinator knows when it is asked, and not when it answers.
+    /// Whether a write's causal past is fixed when its coordinator receives the request, rather than when it responds.
     const IS_MADE_WHEN_ASKED: bool = false;
 
-    /// Names each key of which a message tells what its sender knows: the value, or the request that changes it.
+    /// Calls `visit` for each key whose value, or a request to change it, the message carries.
     fn carries(message: &Self::Message, tells: &mut dyn FnMut(Word));
 }
 
@@ -96,26 +98,26 @@ impl Carries for multi_leader::MultiLeader {
     }
 }
 
-/// The writes of a run as bits.
+/// A bit set of a run's writes.
 type Writes = u64;
 
-/// The writes of a run, and what each knows of the others.
+/// The happened-before relation between the writes of a run.
 #[derive(Debug)]
 pub struct Knowledge {
     writes: Vec<OpId>,
-    /// What the coordinator of each knows when it is made.
+    /// The causal past of each write.
     known: Vec<Writes>,
 }
 
 impl Knowledge {
-    /// Follows the messages of a run.
+    /// Computes the relation from the trace's messages.
     pub fn of<P: Carries>(trace: &Trace<P>) -> Knowledge {
         let is_write = |operation: &&Operation| operation.action.is_write();
         let writes: Vec<&Operation> = trace.operations.iter().filter(is_write).take(WRITES_MAX).collect();
         Knowledge { writes: writes.iter().map(|write| write.id).collect(), known: known(trace, &writes) }
     }
 
-    /// Whether a write knew of another when it was made.
+    /// Returns whether `other` is in the causal past of `write`.
     fn knows(&self, write: OpId, other: OpId) -> bool {
         let place = |op: OpId| self.writes.iter().position(|write| *write == op);
         match (place(write), place(other)) {
@@ -124,8 +126,8 @@ impl Knowledge {
         }
     }
 
-    /// Which of the writes that took effect conflict, by the first one. Of several on one side, each of which knows the
-    /// ones before, the last counts: it stands for them.
+    /// Returns the conflicting pairs, ordered by their first write. A causal chain of writes on one side is represented
+    /// by its last write.
     pub fn conflicts(&self, operations: &[Operation], took_effect: &dyn Fn(&Operation) -> bool) -> Vec<(OpId, OpId)> {
         let done = self.writes.iter().filter_map(|write| operations.get(write.0 as usize));
         let done: Vec<&Operation> = done.filter(|write| took_effect(write)).collect();
@@ -147,10 +149,10 @@ impl Knowledge {
         pairs
     }
 
-    /// What became of a conflict.
+    /// Determines how a conflict was resolved.
     ///
-    /// `replicas` is what each holds in the end and whether it is up, `lost` the acknowledged writes that are nowhere,
-    /// and `is_united` whether readers of several values get one, where there is a way.
+    /// `replicas` holds each replica's final values and whether it is up, `lost` the lost acknowledged writes, and
+    /// `merges` whether reads merge siblings where possible.
     pub fn ending(
         &self,
         (first, second): (OpId, OpId),
@@ -180,13 +182,13 @@ impl Knowledge {
     }
 }
 
-/// What is served of a key, with the operations that made it.
+/// Returns the values served for a key, with the writes that produced them.
 fn served(holdings: &[Holding], key: Word) -> Vec<(OpId, &Value)> {
     let served = holdings.iter().filter(|holding| holding.key == key && !holding.is_hint);
     served.map(|holding| (holding.write, &holding.value)).collect()
 }
 
-/// For each write what its coordinator knows when it is made.
+/// Computes the causal past of each write.
 fn known<P: Carries>(trace: &Trace<P>, writes: &[&Operation]) -> Vec<Writes> {
     let place = |op: OpId| writes.iter().position(|write| write.id == op);
     let of_key = |key: Word| {
@@ -226,7 +228,7 @@ fn known<P: Carries>(trace: &Trace<P>, writes: &[&Operation]) -> Vec<Writes> {
     when_made
 }
 
-/// What the client of a write has seen of the key before, with what was known to that.
+/// Returns the writes that a write's client had already seen, together with their causal pasts.
 fn brought(write: usize, writes: &[&Operation], when_made: &[Writes]) -> Writes {
     let (after, is_whole) = (&writes[write].after, matches!(writes[write].action, Command::Write(_)));
     let is_seen = |(_, other): &(usize, &&Operation)| is_whole && after.contains(&other.id);
@@ -234,7 +236,7 @@ fn brought(write: usize, writes: &[&Operation], when_made: &[Writes]) -> Writes 
     seen.fold(0, |bits, (at, _)| bits | 1 << at | when_made[at])
 }
 
-/// The number of the message, or of the one that it is a copy of.
+/// Returns the index of the original message, following duplicates.
 fn original<P: Protocol>(trace: &Trace<P>, mut at: usize) -> usize {
     while let Payload::Copy(of) = &trace.parcels[at] {
         at = of.0 as usize;

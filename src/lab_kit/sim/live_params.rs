@@ -1,8 +1,9 @@
-//! How a link holds a living run: how far it is, and which settings moved when. The deeds are the steps of the script.
+//! URL parameters of live mode: the run's current time and the timed setting changes. Injected faults are ordinary
+//! scenario steps.
 //!
 //! ```text
-//! live=600ms                        it goes on from there; `on` for the lab's own beginning
-//! set=453.9ms r=2;520ms w=3         R is 2 from then on, and W is 3
+//! live=600ms                        resume at 600 ms; `on` selects the lab's initial live run
+//! set=453.9ms r=2;520ms w=3         R becomes 2 at 453.9 ms, and W becomes 3 at 520 ms
 //! ```
 
 use faultline_model::scenario::{Action, Step};
@@ -13,35 +14,35 @@ use crate::lab_kit::setting::{Control, Setting, Value, row};
 use crate::platform::query::shortened;
 use crate::platform::query_values::parse_span;
 
-/// The latest time of a living run, which is that of its last possible step.
+/// The end of a live run: the latest time that a step may have.
 const END: Tick = faultline_model::scenario::AT_MAX;
-/// The most changes of settings.
+/// Maximum number of setting changes.
 const CHANGES_MAX: usize = faultline_model::scenario::STEPS_MAX;
 
-/// What a script holds of a living run.
+/// The live-mode part of a scenario.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Live {
-    /// How far the run is; none for a run that ends by itself.
+    /// How far the run has advanced; `None` in replay mode.
     pub until: Option<Tick>,
-    /// In the order of their times.
+    /// Sorted by time.
     pub changes: Vec<Change>,
 }
 
-/// A setting that moved while people went on.
+/// A timed setting change in a live run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Change {
     pub at: Tick,
     pub key: &'static str,
-    /// As links say it.
+    /// The value in its URL form.
     pub value: String,
 }
 
-/// The first row of a lab whose run can go on.
+/// Returns the `live` setting, which must be the first of the lab's settings.
 pub const fn until<C: Scripted>() -> Setting<C> {
     row("live", "", &Until)
 }
 
-/// The row of the settings that moved meanwhile.
+/// Returns the `set` setting, which holds the timed changes.
 pub const fn changes<C: Scripted>() -> Setting<C> {
     row("set", "", &Changes)
 }
@@ -52,7 +53,7 @@ impl<C: Scripted> Value<C> for Until {
     fn read(&self, config: &mut C, text: &str) -> Result<(), String> {
         match text {
             "off" => config.script_mut().live.until = None,
-            // As the lab begins it; what else the link says comes behind it.
+            // Reset to the initial live run. The URL's other parameters are applied afterwards.
             "on" | "" => *config = begin(),
             text => config.script_mut().live.until = Some(parse_span(text, Tick::ZERO, END)?),
         }
@@ -103,7 +104,7 @@ fn parse<C: Scripted>(text: &str) -> Result<Change, String> {
     let setting = C::SETTINGS.iter().find(|setting| setting.key == key && !setting.label.is_empty());
     let setting = setting.ok_or_else(|| format!("there is no setting `{}` that can move", shortened(key)))?;
     let mut config = C::default();
-    // Limits may depend on the others, and are kept when it is used.
+    // Limits may depend on other settings, so they are enforced when the change is applied.
     let value = match setting.value.read(&mut config, value) {
         Ok(()) => setting.value.write(&config),
         Err(_) => value.to_owned(),
@@ -111,7 +112,7 @@ fn parse<C: Scripted>(text: &str) -> Result<Change, String> {
     Ok(Change { at, key: setting.key, value })
 }
 
-/// The settings as they are at a time of a living run.
+/// Returns the configuration in effect at `at`.
 pub fn settled<C: Scripted>(config: &C, at: Tick) -> C {
     let mut settled = config.clone();
     for change in config.script().live.changes.iter().filter(|change| change.at <= at) {
@@ -120,7 +121,7 @@ pub fn settled<C: Scripted>(config: &C, at: Tick) -> C {
     settled
 }
 
-/// The settings from when on they hold, beginning with the first.
+/// Returns each successive configuration with the time from which it applies, starting with the initial one.
 pub fn phases<C: Scripted>(config: &C) -> Vec<(Tick, C)> {
     let mut all = vec![(Tick::ZERO, config.clone())];
     for change in &config.script().live.changes {
@@ -134,17 +135,17 @@ pub fn phases<C: Scripted>(config: &C) -> Vec<(Tick, C)> {
 fn apply<C: Scripted>(config: &mut C, change: &Change) {
     let setting = C::SETTINGS.iter().find(|setting| setting.key == change.key);
     if let Some(setting) = setting {
-        // One that the rest does not allow changes nothing.
+        // A value that the other settings do not allow is ignored.
         let _ = setting.value.read(config, &change.value);
     }
 }
 
-/// The living run that a lab begins with.
+/// Returns the lab's initial live configuration.
 pub fn begin<C: Scripted>() -> C {
     C::from_query(&crate::platform::query::from_readable(C::LIVING)).0
 }
 
-/// The same after a first deed.
+/// Returns the initial live configuration with a first user action applied.
 pub fn begin_with<C: Scripted>(action: Action) -> C {
     let mut config: C = begin();
     let script = config.script_mut();

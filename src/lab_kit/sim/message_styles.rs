@@ -1,18 +1,18 @@
-//! How the messages of each protocol are drawn.
+//! The shape in which each protocol's message types are drawn.
 
 use crate::viz::cluster::{Kind, Shape};
 
-/// A message that asks for something, or carries it.
+/// Returns the style of a request or one-way message.
 const fn ask(word: &'static str, shape: Shape) -> Kind {
     Kind { word, shape, is_answer: false }
 }
 
-/// A message that answers one.
+/// Returns the style of a reply.
 const fn answer(word: &'static str, shape: Shape) -> Kind {
     Kind { word, shape, is_answer: true }
 }
 
-/// Replicas that any coordinator asks (leaderless).
+/// Leaderless replication.
 pub const LEADERLESS: &[Kind] = &[
     ask("Store", Shape::Circle),
     answer("Stored", Shape::Circle),
@@ -25,7 +25,7 @@ pub const LEADERLESS: &[Kind] = &[
     answer("HandedOff", Shape::Triangle),
 ];
 
-/// A majority that agrees (consensus).
+/// Majority consensus (CASPaxos).
 pub const CONSENSUS: &[Kind] = &[
     ask("Prepare", Shape::Diamond),
     answer("Promise", Shape::Diamond),
@@ -34,7 +34,7 @@ pub const CONSENSUS: &[Kind] = &[
     answer("Nack", Shape::Hexagon),
 ];
 
-/// A leader and the followers of its log (single-leader).
+/// Single-leader replication.
 pub const SINGLE_LEADER: &[Kind] = &[
     ask("Forward", Shape::Diamond),
     ask("Append", Shape::Circle),
@@ -48,7 +48,7 @@ pub const SINGLE_LEADER: &[Kind] = &[
     answer("Stale", Shape::Star),
 ];
 
-/// A leader at each site (multi-leader).
+/// Multi-leader replication.
 pub const MULTI_LEADER: &[Kind] = &[
     ask("Forward", Shape::Diamond),
     ask("Append", Shape::Circle),
@@ -57,7 +57,7 @@ pub const MULTI_LEADER: &[Kind] = &[
     answer("Updated", Shape::Triangle),
 ];
 
-/// A leader that a majority has elected (Raft).
+/// Raft.
 pub const RAFT: &[Kind] = &[
     ask("Forward", Shape::Diamond),
     ask("AppendEntries", Shape::Circle),
@@ -71,7 +71,7 @@ pub const RAFT: &[Kind] = &[
     answer("PreVoted", Shape::Star),
 ];
 
-/// Nodes that watch each other (membership).
+/// Membership and failure detection.
 pub const MEMBERSHIP: &[Kind] = &[
     ask("Ping", Shape::Triangle),
     answer("Ack", Shape::Triangle),

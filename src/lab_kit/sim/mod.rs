@@ -1,4 +1,4 @@
-//! A run of the simulator with its verdicts, for whichever lab shows it.
+//! Shared code for labs that run on the simulator. [`Experiment`] is a finished run with lazily computed verdicts.
 
 pub mod client_stats;
 pub mod comparison;
@@ -24,38 +24,37 @@ use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 use faultline_model::world::{Run, Setup, run, run_until};
 
-/// What came of a scenario.
+/// A finished simulator run with its verdicts.
 #[derive(Clone)]
 pub struct Experiment {
     pub recording: Rc<dyn Recording>,
-    /// What each replica holds in the end, and whether it is up.
+    /// Each replica's final stored values, and whether it is up.
     pub replicas: Rc<[(Vec<Holding>, bool)]>,
-    /// What else the verdicts need.
     basis: Rc<Basis>,
-    /// Made when somebody asks: a page shows its picture before who judges it is there.
+    /// Computed on demand, because the visualisation renders before the chunk with the checkers has loaded.
     verdicts: Rc<OnceCell<Vec<Verdict>>>,
-    /// Whether several writes under a key make one value, where there is a way; siblings have one each, though they may
-    /// be equal.
+    /// Whether concurrent writes to a key merge into one value where possible. Otherwise they are siblings, even if
+    /// their values are equal.
     pub is_united: bool,
 }
 
-/// What a protocol says of the replicas in the end.
+/// Protocol-specific facts about the final state, which the checkers need.
 struct Basis {
-    /// What each write was made from.
+    /// The state that each write was based on.
     origins: Vec<Origin>,
-    /// What returns with the replicas that are down, where the others wait for them.
+    /// Values that become available again when crashed replicas restart, if the others wait for them.
     awaited: Vec<Holding>,
-    /// How many replicas hold every key.
+    /// Number of replicas that store every key.
     n_homes: usize,
 }
 
 impl Experiment {
-    /// The verdicts, by every property.
+    /// Returns the verdicts on all standard properties.
     pub fn verdicts(&self) -> &[Verdict] {
         self.judged_also(Vec::new)
     }
 
-    /// The same with further properties that only some labs ask for; whoever asks first decides.
+    /// Like [`Self::verdicts`], with lab-specific verdicts appended. The first call of either decides what is cached.
     pub fn judged_also(&self, more: impl FnOnce() -> Vec<Verdict>) -> &[Verdict] {
         self.verdicts.get_or_init(|| {
             let Basis { origins, awaited, n_homes } = &*self.basis;
@@ -65,11 +64,13 @@ impl Experiment {
         })
     }
 
-    /// The operations by which somebody was wronged, each with when that could first be seen; none before they were
-    /// judged. A write that is lost counts from its answer on, where no server has it.
+    /// Returns the operations in which a client saw an anomaly, each with the time at which it became visible. Empty
+    /// until the verdicts have been computed.
+    ///
+    /// A lost write that no server has counts from its acknowledgement.
     pub fn wrong(&self) -> Vec<(OpId, Tick)> {
         let wrongs = |verdict: &&Verdict| {
-            // An order that no single copy could have, or replicas that differ, do not wrong anybody by themselves.
+            // These violations are properties of the whole history or cluster, not of one client's operation.
             !matches!(verdict.property, Property::Linearizable | Property::Converged | Property::OneLeader)
         };
         let verdicts = self.verdicts.get().into_iter().flatten().filter(wrongs);
@@ -84,12 +85,12 @@ impl Experiment {
         wrong.filter_map(seen).collect()
     }
 
-    /// Runs it. The first `n_homes` replicas hold every key; what others hold are hints.
+    /// Runs a scenario. The first `n_homes` replicas store every key; the others store only hints.
     pub fn of<P: Protocol + 'static>(protocol: &P, setup: &Setup, n_homes: u8) -> Experiment {
         Experiment::after(protocol, run(protocol, setup), n_homes)
     }
 
-    /// What came of a run.
+    /// Wraps a finished run.
     pub fn after<P: Protocol + 'static>(protocol: &P, done: Run<P>, n_homes: u8) -> Experiment {
         let replicas = done.held(protocol);
         let (origins, awaited) = (done.origins(protocol), protocol.awaited(&done.replicas));
@@ -98,39 +99,39 @@ impl Experiment {
         Experiment { recording, replicas: replicas.into(), basis, verdicts: Rc::default(), is_united: false }
     }
 
-    /// The same of a protocol that unites what several writes have made.
+    /// Sets whether the protocol merges concurrent writes.
     pub fn united(self, is_united: bool) -> Experiment {
         Experiment { is_united, ..self }
     }
 
-    /// The verdict on a property, once somebody has asked for the verdicts.
+    /// Returns the verdict on a property only if the verdicts have already been computed.
     pub fn judged(&self, property: Property) -> Option<&Verdict> {
         self.verdicts.get()?.iter().find(|verdict| verdict.property == property)
     }
 
-    /// The verdict on a property, if it was judged.
+    /// Returns the verdict on a property, computing the verdicts if necessary.
     pub fn verdict(&self, property: Property) -> Option<&Verdict> {
         self.verdicts().iter().find(|verdict| verdict.property == property)
     }
 
-    /// The confirmed writes that are not lost, but that nobody can read before servers that are down return.
+    /// Returns the acknowledged writes that are not lost but cannot be read until crashed servers restart.
     pub fn out_of_reach(&self) -> Vec<OpId> {
         let Basis { origins, awaited, .. } = &*self.basis;
         acked_write_lost::out_of_reach(&Past::of(self.recording.operations()), origins, &self.replicas, awaited)
     }
 
-    /// Whether a confirmed write is lost if the servers that are down never return.
+    /// Returns whether an acknowledged write is lost if the crashed servers never restart.
     pub fn loses_for_good(&self) -> bool {
         self.breaks(Property::NoAckedWriteLost) || !self.out_of_reach().is_empty()
     }
 
-    /// Whether a property is broken.
+    /// Returns whether the run violates a property.
     pub fn breaks(&self, property: Property) -> bool {
         self.verdict(property).is_some_and(|verdict| verdict.finding == Finding::Violated)
     }
 }
 
-/// A short name of all traces together; of one alone its own.
+/// Combines the fingerprints of several runs. A single run keeps its own.
 pub fn fingerprint<'a>(experiments: impl Iterator<Item = &'a Experiment>) -> String {
     let mut names: Vec<String> = experiments.map(|experiment| experiment.recording.fingerprint()).collect();
     if names.len() == 1 {
@@ -141,12 +142,12 @@ pub fn fingerprint<'a>(experiments: impl Iterator<Item = &'a Experiment>) -> Str
     short_name(hash.mixed())
 }
 
-/// What each replica holds at a time, and whether it is up.
+/// Returns each replica's stored values at `at`, and whether it is up.
 pub fn held_at<P: Protocol>(protocol: &P, setup: &Setup, at: Tick) -> Vec<(Vec<Holding>, bool)> {
     run_until(protocol, setup, at).held(protocol)
 }
 
-/// The same run, not an equal one: comparing whole traces would cost more than rendering them.
+/// Compares by identity, because comparing whole traces would cost more than rendering them.
 impl PartialEq for Experiment {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.replicas, &other.replicas)

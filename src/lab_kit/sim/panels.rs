@@ -1,4 +1,4 @@
-//! What labs on the simulator show alike: verdicts, what replicas hold, and an action at the playhead.
+//! Helpers shared by the replay pages of simulator labs: verdict lines, stored values and forking at the playhead.
 
 use faultline_model::checks::availability::{Shares, shares};
 use faultline_model::checks::{Finding, Property, Verdict};
@@ -11,8 +11,7 @@ use crate::viz::captions::named;
 use crate::viz::playback::Playhead;
 use crate::viz::verdicts::{Standing, VerdictLine};
 
-/// The verdicts on a run in the order in which they are shown: those that are broken first, and those that nothing
-/// tested last.
+/// Returns the verdicts in display order: violated first, untested last.
 pub fn ranked(experiment: &Experiment) -> Vec<&Verdict> {
     let rank = |verdict: &Verdict| match standing(experiment, verdict) {
         Standing::Broken => 0,
@@ -26,7 +25,7 @@ pub fn ranked(experiment: &Experiment) -> Vec<&Verdict> {
     ranked
 }
 
-/// The same as lines, each with the way to where it shows.
+/// Returns the verdicts in display order as lines, each with the time of its first violation.
 pub fn verdict_lines(experiment: &Experiment) -> Vec<VerdictLine> {
     let remarks = strings::remarks(experiment);
     ranked(experiment).into_iter().map(|verdict| verdict_line(experiment, verdict, &remarks)).collect()
@@ -65,7 +64,7 @@ fn answers_all(experiment: &Experiment) -> bool {
     n_asked == n_answered
 }
 
-/// What each replica holds, in short lines: `x=2`, and `x=2 for B` where it keeps that for another one.
+/// Formats each replica's values as short lines: `x=2`, or `x=2 for B` for a hint.
 pub fn held_lines(replicas: &[(Vec<Holding>, bool)]) -> Vec<Vec<String>> {
     let line = |holding: &Holding| match holding.is_hint {
         true => format!("{}={} {}", holding.key, holding.value, named(&holding.about)),
@@ -74,13 +73,13 @@ pub fn held_lines(replicas: &[(Vec<Holding>, bool)]) -> Vec<Vec<String>> {
     replicas.iter().map(|(holdings, _)| holdings.iter().map(line).collect()).collect()
 }
 
-/// What the replicas hold with all that their protocol knows of it, for the table.
+/// Formats each replica's values with their protocol metadata, for the replica table.
 pub fn held_details(replicas: &[(Vec<Holding>, bool)]) -> Vec<Vec<String>> {
     let detail = |holding: &Holding| format!("{}={} ({})", holding.key, holding.value, holding.about);
     replicas.iter().map(|(holdings, _)| holdings.iter().map(detail).collect()).collect()
 }
 
-/// The steps with an action at the playhead, which forks the run; as they were where there is no room for it.
+/// Forks the steps with an action at the playhead. Returns them unchanged if that would exceed a limit.
 pub fn forked(steps: &[Step], playhead: &Playhead, deed: Action) -> Vec<Step> {
     fork(steps, playhead.at, deed).unwrap_or_else(|_| steps.to_vec())
 }

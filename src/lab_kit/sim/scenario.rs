@@ -1,4 +1,4 @@
-//! What every run on the simulator depends on, whatever the lab: the seed, the steps, and how its link shows it.
+//! The settings that every simulator lab has: seed, steps and playhead, and their URL parameters.
 
 use faultline_model::scenario::{Action, Step, parse_steps, write_steps};
 use faultline_model::tick::Tick;
@@ -8,39 +8,38 @@ use super::strings;
 use crate::lab_kit::setting::{Config, Control, Setting, Value, row};
 use crate::platform::query_values::{parse_seed, parse_span, said_of};
 
-/// The part of a configuration that all labs on the simulator have.
+/// The part of the configuration that all simulator labs share.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Script {
     pub seed: u64,
     pub steps: Vec<Step>,
-    /// Where the playhead stands at first; none for where the lab puts it.
+    /// Initial playhead position; `None` for the lab's default.
     pub at: Option<Tick>,
-    /// The fingerprint of the trace that whoever shared the link saw.
+    /// The run's fingerprint at the time the permalink was created.
     pub trace: Option<String>,
-    /// Whether people go on and on, and what moved meanwhile.
     pub live: Live,
 }
 
-/// A configuration with a script.
+/// The configuration of a simulator lab.
 pub trait Scripted: Config + Default {
-    /// The readable query of the run in which people go on and on ([`crate::living`]).
+    /// The unencoded query string of the initial live run ([`crate::lab_kit::live`]).
     const LIVING: &'static str;
 
     fn script(&self) -> &Script;
     fn script_mut(&mut self) -> &mut Script;
 
-    /// How many replicas the run has.
+    /// Returns the number of replicas.
     fn n_replicas(&self) -> u8;
 
-    /// Where the playhead stands if the link does not say, in a run of this length.
+    /// Returns the default playhead position in a run that ends at `end`.
     fn opening(&self, end: Tick) -> Tick;
 
-    /// Where the playhead stands at first, in a run of this length.
+    /// Returns the initial playhead position: the URL's, or else the default.
     fn shown_at(&self, end: Tick) -> Tick {
         self.script().at.unwrap_or_else(|| self.opening(end)).min(end)
     }
 
-    /// The same, wherever the playhead stands.
+    /// Returns a copy without the playhead and fingerprint, which do not affect the run.
     fn timeless(&self) -> Self {
         let mut config = self.clone();
         (config.script_mut().at, config.script_mut().trace) = (None, None);
@@ -49,25 +48,25 @@ pub trait Scripted: Config + Default {
 }
 
 impl Script {
-    /// The script of a link that says nothing of it; `steps` are the lab's own.
+    /// Creates a lab's default scenario from its default steps.
     pub fn of(steps: &str) -> Script {
         Script { seed: 1, steps: parse_steps(steps).0, at: None, trace: None, live: Live::default() }
     }
 }
 
-// --- The rows that all labs on the simulator end with
+// --- Settings that end every simulator lab's list
 
-/// The seed's row.
+/// Returns the `seed` setting.
 pub const fn seed<C: Scripted>() -> Setting<C> {
     row("seed", strings::SEED, &ScriptSeed)
 }
 
-/// The row of the steps.
+/// Returns the `do` setting, which holds the steps.
 pub const fn steps<C: Scripted>() -> Setting<C> {
     row("do", strings::STEPS, &ScriptSteps)
 }
 
-/// The row of the playhead's place. It says what is shown, so nobody locks it.
+/// Returns the `at` setting, the playhead position. It only affects the view, so it cannot be locked.
 pub const fn at<C: Scripted>() -> Setting<C> {
     row("at", "", &ScriptAt)
 }
@@ -109,8 +108,8 @@ impl<C: Scripted> Value<C> for ScriptSteps {
         Control::Elsewhere
     }
 
-    /// Each step that cannot be read is noted, and the others are kept, also where they name a replica that is not
-    /// there: they do again what they did once there are more replicas.
+    /// Warns about each invalid step and keeps the rest. Steps that name a nonexistent replica are kept too, so that
+    /// they apply again when the cluster grows.
     fn take(&self, config: &mut C, text: &str, note: &mut dyn FnMut(String)) {
         let (steps, bad) = parse_steps(text);
         config.script_mut().steps = steps;
@@ -118,7 +117,7 @@ impl<C: Scripted> Value<C> for ScriptSteps {
     }
 }
 
-/// What is to be said of steps that name replicas which a cluster of so many does not have.
+/// Returns a warning for each step that names a nonexistent replica.
 pub fn missing(steps: &[Step], n_replicas: u8) -> Vec<String> {
     let warning = |step: &Step| Some(strings::missing(step, step.missing(n_replicas)?, n_replicas));
     steps.iter().filter_map(warning).collect()
@@ -126,7 +125,7 @@ pub fn missing(steps: &[Step], n_replicas: u8) -> Vec<String> {
 
 struct ScriptAt;
 
-/// The latest place of the playhead that a link can name.
+/// The latest playhead position that a URL may give.
 const AT_MAX: Tick = Tick(600_000_000);
 
 impl<C: Scripted> Value<C> for ScriptAt {
@@ -155,7 +154,7 @@ impl<C: Scripted> Value<C> for ScriptAt {
     }
 }
 
-/// The moment before the network heals for the first time.
+/// Returns the last tick before the first partition heals.
 pub fn before_healing(steps: &[Step]) -> Option<Tick> {
     let is_healing = |step: &&Step| matches!(step.deed, Action::Heal(_)) && step.at > Tick::ZERO;
     steps.iter().find(is_healing).map(|step| Tick(step.at.0 - 1))

@@ -1,4 +1,4 @@
-//! The steps of a scenario: as a list, and the same as text to edit. And where a new step goes: it forks the run.
+//! The editor for a scenario's steps, as a list and as text, and [`fork`], which inserts a step into a run.
 
 use std::rc::Rc;
 
@@ -11,18 +11,19 @@ use crate::ui::widgets::message;
 use crate::viz::playback::Playhead;
 use crate::viz::strings;
 
-/// How many faults of a text are named at once.
+/// Maximum number of errors listed at once.
 const FAULTS_MAX: usize = 4;
 
-/// What was given: the steps, and whether they continue a run of typing.
+/// Receives the edited steps, and whether the edit continues a burst of typing.
 pub type OnSteps = Callback<(Vec<Step>, bool)>;
 
-/// The steps with one more at a time. Later requests always stay: they are the traffic, whatever goes wrong. A fault
-/// takes the place of later faults, which were about another run; and what a later step does to one message goes in any
-/// case, since messages have other numbers then.
+/// Inserts an action at `at`, forking the run there.
+///
+/// Later requests are always kept, because they are the workload. A new fault discards later faults, which belonged to
+/// the old run. Later steps that refer to a message by id are always discarded, because the ids change.
 ///
 /// # Errors
-/// There are too many steps, or the time is beyond what a step may have.
+/// Fails if there would be too many steps, or if `at` exceeds the latest allowed time.
 pub fn fork(steps: &[Step], at: Tick, deed: Action) -> Result<Vec<Step>, StepError> {
     let is_request = |deed: &Action| matches!(deed, Action::Ask(_));
     let adds_fault = !is_request(&deed);
@@ -36,7 +37,7 @@ pub fn fork(steps: &[Step], at: Tick, deed: Action) -> Result<Vec<Step>, StepErr
     if forked.len() > STEPS_MAX { Err(StepError::TooMany) } else { Ok(forked) }
 }
 
-/// Whether the step does something to one message.
+/// Returns whether the action refers to a message by id.
 fn names_message(deed: &Action) -> bool {
     match deed {
         Action::Drop(_) | Action::Duplicate(_) => true,
@@ -45,10 +46,10 @@ fn names_message(deed: &Action) -> bool {
     }
 }
 
-/// What is wrong with steps that can be read, a sentence each.
+/// Validates parsed steps, and returns one message per problem.
 pub type Objects = Rc<dyn Fn(&[Step]) -> Vec<String>>;
 
-/// The steps, to go to, to remove, and to edit as text.
+/// Renders the steps as a list with seek and remove buttons, and as editable text.
 pub fn steps_editor(steps: &[Step], playhead: &Playhead, objects: Objects, on_steps: &OnSteps) -> Html {
     let item = |(place, step): (usize, &Step)| step_line(place, step, steps, playhead, on_steps);
     html! {
@@ -103,7 +104,7 @@ fn text_twin(steps: &[Step], objects: Objects, on_steps: &OnSteps) -> Html {
     }
 }
 
-/// The steps as text, a line each.
+/// Formats the steps, one per line.
 pub fn lines(steps: &[Step]) -> String {
     let mut text = String::new();
     for step in steps {
@@ -115,7 +116,7 @@ pub fn lines(steps: &[Step]) -> String {
     text
 }
 
-/// What is wrong with the lines of a text, and what would be right.
+/// Renders the first few error messages.
 fn faults(wrong: &[String]) -> Html {
     if wrong.is_empty() {
         return Html::default();

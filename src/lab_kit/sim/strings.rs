@@ -1,4 +1,4 @@
-//! What is said of a run: the lines of a report, and the names of the verdicts.
+//! UI strings shared by the simulator labs, and the text report of a run.
 
 use faultline_model::checks::availability::{Shares, shares};
 use faultline_model::checks::{Finding, Property, Verdict};
@@ -19,7 +19,7 @@ pub const THROUGH_TIME: &str = "Timeline diagram";
 pub const SHOW_PINGS: &str = "Show pings";
 pub const LOG_AND_STEPS: &str = "Log and steps";
 pub const SETTINGS: &str = "Settings";
-/// What stands beside several pictures.
+/// Label of the side panel next to several visualisations.
 pub const BESIDE: &str = "Story and controls";
 pub const LOG: &str = "What happened";
 pub const HELD: &str = "What the servers hold";
@@ -39,10 +39,10 @@ pub const NO_CONFLICT: &str = "There are no conflicts. Each write knew of the ea
 pub const AT_MOST: &str = "at most";
 pub const AT_LEAST: &str = "at least";
 
-/// The most violations of one property that a report spells out.
+/// Maximum number of violations per property that a report describes.
 const SPELLED_OUT_MAX: usize = 5;
 
-/// The property's line in a report.
+/// Formats a verdict as one line of a report.
 pub fn finding(verdict: &Verdict, recording: &dyn Recording) -> String {
     let n = verdict.violations.len();
     if !verdict.is_tested(recording.operations()) {
@@ -81,7 +81,7 @@ fn kept(verdict: &Verdict) -> &'static str {
     if verdict.is_violated() { "broken" } else { "kept" }
 }
 
-/// The outcome of a run as lines: how many operations, each verdict, and each violation in a sentence.
+/// Formats a run's outcome: the operation count, each verdict and the violations.
 pub fn outcome(experiment: &Experiment) -> Vec<String> {
     let operations = experiment.recording.operations();
     let n_done = operations.iter().filter(|operation| operation.outcome.is_answer()).count();
@@ -96,7 +96,7 @@ pub fn outcome(experiment: &Experiment) -> Vec<String> {
     lines
 }
 
-/// What has to be said beside a verdict, so that nobody takes it for more than it says.
+/// Returns caveats that prevent a verdict from being read as more than it says.
 pub fn remarks(experiment: &Experiment) -> Vec<(Property, String)> {
     let (operations, mut remarks) = (experiment.recording.operations(), Vec::new());
     let out_of_reach = experiment.out_of_reach();
@@ -131,12 +131,12 @@ const REPLACED_ONE: &str = "One of them had already been replaced by another los
 const REPLACED: &str = "had already been replaced by other lost writes.";
 const UNSEEN_LOSS: &str = "Linearizability judges only the answers, and no answer shows that a write is lost.";
 
-/// The operation that went wrong in each violation.
+/// Returns the offending operation of each violation.
 fn witnesses(verdict: &Verdict) -> Vec<OpId> {
     verdict.violations.iter().filter_map(|violation| violation.operations.first().copied()).collect()
 }
 
-/// The log and what is left, as lines.
+/// Formats the event log and the replicas' final state.
 pub fn log(experiment: &Experiment) -> Vec<String> {
     let mut lines = vec!["Log:".to_owned()];
     lines.extend(experiment.recording.story().lines().map(str::to_owned));
@@ -156,7 +156,7 @@ pub fn log(experiment: &Experiment) -> Vec<String> {
 
 pub const CUT_SHORT: &str = "The run was stopped early, because too much happens in it.";
 
-/// What a replica holds, on one line.
+/// Formats a replica's stored values on one line.
 pub fn holds(holdings: &[Holding], is_united: bool) -> String {
     match holdings {
         [] => "nothing".to_owned(),
@@ -170,13 +170,13 @@ pub fn holds(holdings: &[Holding], is_united: bool) -> String {
     }
 }
 
-/// One thing that a replica holds, and for whom if it is a hint.
+/// Formats one stored value, with its intended replica if it is a hint.
 pub fn holding(holding: &Holding) -> String {
     let hint = if holding.is_hint { format!(" ({})", holding.about) } else { String::new() };
     format!("{}={}{hint}", holding.key, holding.value)
 }
 
-/// A property's name, as a heading.
+/// Returns a property's display name.
 pub fn property(property: Property) -> &'static str {
     match property {
         Property::NoAckedWriteLost => "No confirmed write is lost",
@@ -191,10 +191,10 @@ pub fn property(property: Property) -> &'static str {
     }
 }
 
-/// Stands behind the name of availability where somebody got no answer, and the promise was kept all the same.
+/// Appended to "Available" if the property holds although a request to a crashed server got no response.
 pub const BUT_CRASHED: &str = " (a crashed server need not answer)";
 
-/// What a property promises.
+/// Describes what a property guarantees.
 pub fn promise(property: Property) -> &'static str {
     match property {
         Property::NoAckedWriteLost => "Each confirmed write is still there, or a later write that knew of it.",
@@ -209,7 +209,7 @@ pub fn promise(property: Property) -> &'static str {
     }
 }
 
-/// Why a run says nothing about a property.
+/// Explains why a run did not exercise a property.
 pub fn untested(property: Property) -> &'static str {
     match property {
         Property::NoAckedWriteLost => "No write was confirmed.",
@@ -223,13 +223,13 @@ pub fn untested(property: Property) -> &'static str {
     }
 }
 
-/// What is wrong with a step that names a replica which is not there.
+/// Returns the warning for a step that names a nonexistent replica.
 pub fn missing(step: &Step, replica: u8, n_replicas: u8) -> String {
     let there = if n_replicas == 1 { "only r0".to_owned() } else { format!("only r0 to r{}", n_replicas - 1) };
     format!("`{step}` does nothing: there is no r{replica}, {there}")
 }
 
-/// How many more violations there are.
+/// Formats the number of further violations.
 pub fn and_others(n: usize) -> String {
     match n {
         0 => String::new(),
@@ -238,29 +238,29 @@ pub fn and_others(n: usize) -> String {
     }
 }
 
-/// How many of a client's requests were answered, as clients count.
+/// Formats how many requests were answered, from the clients' point of view.
 pub fn answered(run: &Account) -> String {
     format!("{} of {}", run.shares.n_answered, run.shares.n_asked)
 }
 
-/// A time, as it is said.
+/// Formats a duration in milliseconds.
 pub fn span(span: Tick) -> String {
     format!("{} ms", ms(span))
 }
 
-/// The median time to an answer.
+/// Formats the median latency.
 pub fn median(run: &Account) -> String {
     run.latency.map_or(NONE.to_owned(), |latency| span(latency.median))
 }
 
-/// The longest time to an answer.
+/// Formats the maximum latency.
 pub fn slowest(run: &Account) -> String {
     run.latency.map_or(NONE.to_owned(), |latency| span(latency.slowest))
 }
 
 const NONE: &str = "none";
 
-/// Whether the replicas agree in the end.
+/// Says whether the replicas converged.
 pub fn converged(run: &Account) -> &'static str {
     match run.experiment.verdict(Property::Converged) {
         Some(verdict) if verdict.is_violated() => "no",
@@ -269,7 +269,7 @@ pub fn converged(run: &Account) -> &'static str {
     }
 }
 
-/// A conflict and what became of it.
+/// Describes a conflict and its resolution.
 pub fn conflict(conflict: &Conflict, operations: &[Operation]) -> String {
     let name = |id: OpId| operations.get(id.0 as usize).map(Operation::to_string).unwrap_or_default();
     let ending = match conflict.ending {
@@ -285,7 +285,7 @@ pub fn conflict(conflict: &Conflict, operations: &[Operation]) -> String {
     format!("{} and {} did not know of each other: {ending}", name(conflict.first), name(conflict.second))
 }
 
-/// What is to be said of two writes that are kept side by side. Where both count, each lacks what the other counted.
+/// Describes two writes kept as siblings. If both update a counter, each lacks the other's update.
 fn siblings(both: &[OpId; 2], operations: &[Operation]) -> String {
     let is_count = |it: &Operation| matches!(it.action, Command::Increment(_) | Command::Withdraw(_));
     match both.iter().all(|id| operations.get(id.0 as usize).is_some_and(is_count)) {
@@ -294,7 +294,7 @@ fn siblings(both: &[OpId; 2], operations: &[Operation]) -> String {
     }
 }
 
-/// What a client saw: a class for the eye, and the words.
+/// Returns the CSS class and text for the result that a client saw.
 pub fn saw(run: &Account, operation: &Operation) -> (&'static str, String) {
     let (is_stale, is_lost) =
         (run.is_wrong(operation, Property::NoStaleRead), run.is_wrong(operation, Property::NoAckedWriteLost));
@@ -318,7 +318,7 @@ pub fn saw(run: &Account, operation: &Operation) -> (&'static str, String) {
     }
 }
 
-/// Each value; what several writes made together once.
+/// Formats the values read. With `merges`, equal values are listed once.
 fn values(seen: &[Seen], is_united: bool) -> String {
     let mut texts: Vec<String> = Vec::new();
     for seen in seen {
@@ -330,12 +330,12 @@ fn values(seen: &[Seen], is_united: bool) -> String {
     if texts.is_empty() { "nothing".to_owned() } else { texts.join(" and ") }
 }
 
-/// A request, with its time.
+/// Formats a request with its invocation time.
 pub fn request(operation: &Operation) -> String {
     format!("{}: {operation}", span(operation.invoked))
 }
 
-/// A goal with how it stands: `Replicas: at most 3 (now 5)`.
+/// Formats a challenge condition with its current value: `Replicas: at most 3 (now 5)`.
 pub fn goal(name: &str, relation: &str, value: &str, now: &str) -> String {
     let gap = if relation.is_empty() { "" } else { " " };
     format!("{name}: {relation}{gap}{value} (now {now})")

@@ -1,4 +1,4 @@
-//! Tells the page around a frame how a card was answered; nobody is told where a page stands by itself.
+//! The `answer` message that an embedded flashcard posts to its host page. Nothing is sent outside an iframe.
 
 use wasm_bindgen::JsValue;
 
@@ -6,21 +6,21 @@ use crate::content;
 use crate::platform::embed;
 use crate::study::progress::{How, Rating};
 
-/// An answer to a card, for whoever embeds it. Texts are plain.
+/// An answer to a card, as reported to the host page. All texts are plain.
 pub struct Answered<'a> {
     pub card: &'a str,
     pub how: How,
-    /// Whether it was right; none where the student says how well it was known.
+    /// Whether the answer was correct; `None` for a self-rated card.
     pub is_right: Option<bool>,
     pub rating: Rating,
-    /// What the student answered; empty where that was in their head.
+    /// The student's answer; empty for a recall card.
     pub given: &'a str,
-    /// What would be right.
+    /// The correct answer.
     pub expected: &'a str,
 }
 
 impl Answered<'_> {
-    /// Tells it, as the message `answer`.
+    /// Posts the event to the host page.
     pub fn tell(&self) {
         if !embed::is_on() {
             return;

@@ -1,4 +1,5 @@
-//! What answering a card does: each answer is marked, kept as a review, and told to the page around a frame.
+//! The state machine of a flashcard. Each answer is marked, recorded as a review, and reported to the host page if
+//! embedded.
 
 use yew::prelude::*;
 
@@ -14,50 +15,51 @@ use crate::ui::flashcard::numeric::Checked;
 use crate::ui::flashcard::prediction_iframe::FrameOutcome;
 use crate::ui::flashcard::shortcuts::{Key, pressed};
 
-/// How far the student is with the card.
+/// The student's progress through one card.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Stage {
     Thinking,
-    /// A choice was predicted, by its index in the shown order, and the run is under way.
+    /// The student predicted the choice with this display index, and the run is in progress.
     Running(usize),
     Revealed(Revealed),
 }
 
-/// The answer is seen.
+/// The state once the answer is visible.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Revealed {
     pub given: Given,
-    /// When the card would come again, by each rating: from the reviews before this one.
+    /// Days until the next review for each rating, computed from the earlier reviews.
     pub intervals: [u32; 4],
-    /// None until the student has said how well a card without choices was known.
+    /// `None` until the student has rated a recall card.
     pub review: Option<Review>,
 }
 
-/// What was answered.
+/// The student's response.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Given {
-    /// Nothing that the page could mark.
+    /// A recall card, which the page cannot mark.
     Recalled,
-    /// The index of the choice in the shown order.
+    /// The display index of the choice.
     Chosen(usize),
-    /// The same, and what the run came to.
+    /// The display index of the prediction, and the outcome of the run.
     Predicted(usize, FrameOutcome),
     Number(Checked),
     Order(Vec<usize>),
 }
 
-/// What answering a card does.
+/// The state and event handlers of a flashcard.
 #[derive(Clone)]
 pub struct Answering {
     pub card: &'static Card,
-    /// The choices in the shown order: 0 is the right one.
+    /// The choices' indices in display order. Index 0 is the correct answer.
     pub order: Vec<usize>,
-    /// The numbers of a numeric card.
+    /// The generated values of a numeric card.
     pub asked: UseStateHandle<Option<Asked>>,
-    /// What stands in its field, and what is wrong with it.
+    /// The text in the number field.
     pub typed: UseStateHandle<String>,
+    /// The number field's error message.
     pub fault: UseStateHandle<String>,
-    /// The steps of a card that asks for an order.
+    /// The current order of an ordering card's steps.
     pub arranged: UseStateHandle<Arranged>,
     pub stage: UseStateHandle<Stage>,
     pub progress: ProgressHandle,
@@ -81,13 +83,14 @@ impl Answering {
         event.prevent_default();
     }
 
-    /// A choice is marked at once: good if it was right, again if not. A prediction is, when the run has been made.
+    /// Marks a choice at once, as Good if correct and Again otherwise. A prediction is marked when its run has
+    /// finished.
     pub fn choose(&self, shown: usize) {
         match self.card.kind {
             Kind::Predict(_) => self.stage.set(Stage::Running(shown)),
             _ => self.mark(Given::Chosen(shown), self.order[shown] == 0, How::Choice),
         }
-        // The button that was pressed is one no more.
+        // The pressed button is now disabled.
         browser::focus(".prompt");
     }
 
@@ -124,7 +127,7 @@ impl Answering {
         self.keep(Revealed { given, intervals: self.intervals(), review: Some(review) });
     }
 
-    /// A wrong choice by its place on the page; none for the right one.
+    /// Returns the distractor at a display index, or `None` for the correct answer.
     pub fn wrong(&self, shown: usize) -> Option<&'static Distractor> {
         self.order[shown].checked_sub(1).map(|at| &self.card.distractors[at])
     }
@@ -134,7 +137,7 @@ impl Answering {
         browser::focus(".prompt");
     }
 
-    /// How well the card was known, in the student's own words; a second thought replaces the first.
+    /// Records the student's own rating. A second rating replaces the first.
     pub fn rate(&self, rating: Rating) {
         let Stage::Revealed(shown) = &*self.stage else { return };
         let mut review = self.review(rating, How::Recall, None);
@@ -146,7 +149,7 @@ impl Answering {
             review = Review { rating: Some(rating), at: review.at.max(known.at + 1), ..known.clone() };
         }
         if shown.given == Given::Recalled {
-            self.tell(&shown.given, rating, How::Recall); // what the page has marked has been told of
+            self.tell(&shown.given, rating, How::Recall); // marked answers have already been reported
         }
         self.keep(Revealed { review: Some(review), ..shown.clone() });
     }
@@ -161,7 +164,7 @@ impl Answering {
         self.stage.set(Stage::Revealed(shown));
     }
 
-    /// Tells the page around a frame.
+    /// Reports the answer to the host page.
     fn tell(&self, given: &Given, rating: Rating, how: How) {
         let given_text = match given {
             Given::Recalled => String::new(),
@@ -188,14 +191,14 @@ impl Answering {
         Schedule::new(std::iter::once(id), &self.progress.progress, browser::moment()).intervals(id)
     }
 
-    /// Whether the student says how well the card was known.
+    /// Returns whether the rating buttons are shown.
     pub fn is_rated(&self, shown: &Revealed) -> bool {
         !self.is_practice && shown.allows(Rating::Good)
     }
 }
 
 impl Given {
-    /// The index of the choice in the shown order.
+    /// Returns the display index of the choice, if any.
     pub fn choice(&self) -> Option<usize> {
         match self {
             Given::Chosen(shown) | Given::Predicted(shown, _) => Some(*shown),
@@ -205,8 +208,8 @@ impl Given {
 }
 
 impl Revealed {
-    /// What the page has marked as right can have been hard or easy, but not unknown; what it has marked as wrong was
-    /// not known.
+    /// Returns whether the rating is consistent with the marking: Hard, Good or Easy for a correct answer, and Again
+    /// for a wrong one.
     pub fn allows(&self, rating: Rating) -> bool {
         let is_right = self.review.as_ref().is_some_and(Review::is_right);
         self.given == Given::Recalled || (rating != Rating::Again) == is_right

@@ -1,20 +1,20 @@
-//! A question's choices: answered once, then marked right or wrong by sign and word, not by colour alone.
+//! Multiple-choice buttons. They can be answered once, and are then marked by symbol and text, not by colour alone.
 
 use yew::prelude::*;
 
-/// A question's choices.
+/// The state of a multiple-choice question.
 #[derive(Debug, Clone)]
 pub struct Choices {
-    /// Names the group for screen readers.
+    /// Accessible name of the group.
     pub label: &'static str,
     pub texts: Vec<Html>,
-    /// The index of the right one.
+    /// Index of the correct choice.
     pub correct: usize,
-    /// The one that was taken; it is final.
+    /// Index of the selected choice, which cannot be changed.
     pub chosen: Option<usize>,
 }
 
-/// Buttons to choose from.
+/// Renders the choices as buttons.
 pub fn choices(choices: &Choices, on_choose: &Callback<usize>) -> Html {
     let choice = |(at, text): (usize, &Html)| {
         let mark = choices.chosen.and_then(|chosen| match at {

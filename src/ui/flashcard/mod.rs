@@ -1,11 +1,12 @@
-//! A card: question, think, choose or reveal, then the answer, why, the run that proves it, and how well it was known.
+//! The flashcard component: a question, the student's answer, then the correct answer, its explanation, the evidence
+//! and the rating.
 //!
-//! A card may ask for a number ([`super::numbered`]), an order ([`super::ordering`]) or what a run will show
-//! ([`super::run_frame`]). What the page can mark it marks; the student then says how well a right answer was known.
+//! A card may also ask for a number ([`numeric`]), an order ([`ordering`]) or the outcome of a run
+//! ([`prediction_iframe`]). The page marks what it can, and the student then rates how well they knew a correct answer.
 //!
-//! The keys 1 to 4 choose an answer or say how well it was known, Enter or Space reveals and goes on; they work while
-//! the focus is in the card, where no browser and no screen reader has another use for them. A click beside all
-//! controls leaves the focus nowhere, so the card takes it back.
+//! Keys 1 to 4 select a choice or a rating, and Enter or Space reveals the answer and continues. They work only while
+//! focus is in the card, where browsers and screen readers have no other use for them. A click outside any control
+//! would lose focus, so the card takes it back.
 
 pub mod answer_event;
 mod answering;
@@ -33,29 +34,29 @@ use crate::study::shuffle::shuffled_again;
 #[derive(Properties, PartialEq)]
 pub struct QuestionProps {
     pub card: &'static Card,
-    /// Where the card stands among others, such as "3 of 12".
+    /// The card's position in the session, such as "3 of 12".
     #[prop_or_default]
     pub place: AttrValue,
-    /// By what a numeric card draws its numbers, and choices have their order; by the number of reviews where absent.
+    /// Seed for a numeric card's values and for the order of choices. Defaults to the card's number of reviews.
     #[prop_or_default]
     pub seed: Option<u64>,
-    /// Whether the reviews are for this visit alone: practice is not spaced, and schedules nothing.
+    /// Whether this is practice, whose reviews are neither stored nor scheduled.
     #[prop_or_default]
     pub is_practice: bool,
-    /// Told of each review, also of one that replaces the one before.
+    /// Called for each review, including one that replaces the previous rating.
     #[prop_or_default]
     pub on_review: Callback<Review>,
-    /// Asked to go on, by key.
+    /// Called when the user presses the key to continue.
     #[prop_or_default]
     pub on_next: Callback<()>,
 }
 
-/// One card.
+/// One flashcard.
 #[component]
 pub fn Question(props: &QuestionProps) -> Html {
     let card = props.card;
     let progress = use_progress();
-    // Counted once: a review is no reason to ask something else at once.
+    // Computed once, so that recording a review does not change the question on screen.
     let time = *use_state(|| {
         let n_reviews = || progress.progress.reviews().iter().filter(|review| review.card == card.id).count() as u64;
         props.seed.unwrap_or_else(n_reviews)
@@ -107,7 +108,7 @@ fn steps_of(card: &'static Card) -> &'static [Vec<Inline>] {
     }
 }
 
-/// Every text that the card can show.
+/// Returns every text that the card can show.
 fn texts_of(card: &'static Card) -> impl Iterator<Item = &'static [Inline]> {
     let wrong = card
         .distractors
@@ -117,7 +118,7 @@ fn texts_of(card: &'static Card) -> impl Iterator<Item = &'static [Inline]> {
     own.map(Vec::as_slice).chain(wrong.flatten())
 }
 
-/// A choice by its place in the card: 0 is the answer.
+/// Returns a choice's text by its index in the card; 0 is the correct answer.
 pub fn choice_text(card: &Card, at: usize) -> &[Inline] {
     match at.checked_sub(1) {
         None => &card.answer,

@@ -1,4 +1,4 @@
-//! A question for a number: a field, how what was typed is read, and the working.
+//! Numeric flashcards: the input field, answer checking and the worked solution.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -8,28 +8,28 @@ use crate::study::practice::{Asked, Value, Verdict, answer};
 use crate::ui::rich_text::rich_text;
 use crate::ui::widgets::nothing;
 
-/// An answer that was checked.
+/// A marked numeric answer.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Checked {
-    /// As it was typed.
+    /// The text as typed.
     pub typed: String,
-    /// As it was read.
+    /// The parsed value, formatted.
     pub read: String,
     pub verdict: Verdict,
 }
 
 impl Checked {
-    /// Reads and judges what was typed.
+    /// Parses and marks the typed text.
     ///
     /// # Errors
-    /// What cannot be read, and what could.
+    /// Returns a message with the accepted formats if the text cannot be parsed.
     pub fn of(typed: &str, asked: &Asked, unit: Unit) -> Result<Checked, String> {
         let (value, verdict): (Value, Verdict) = asked.check(typed)?;
         Ok(Checked { typed: typed.trim().to_owned(), read: value.shown(unit), verdict })
     }
 }
 
-/// The field, while one thinks; `fault` is what was wrong with the last text.
+/// Renders the input form. `error` is the message for the last submitted text.
 pub fn number_field(typed: &str, fault: &str, unit: Unit, on_type: Callback<String>, on_check: &Callback<()>) -> Html {
     let oninput = {
         let on_type = on_type.clone();
@@ -59,8 +59,8 @@ pub fn number_field(typed: &str, fault: &str, unit: Unit, on_type: Callback<Stri
     }
 }
 
-/// A button for each unit that the answer may have: a phone's keypad for numbers has no letters. A press leaves the
-/// focus where it is, so that the keypad stays.
+/// Renders a button for each allowed unit, because a phone's numeric keypad has no letters. The buttons do not take
+/// focus, so the keypad stays open.
 pub fn unit_keys(typed: &str, unit: Unit, on_type: Callback<String>) -> Html {
     let units: &[&str] = match unit {
         Unit::Duration => &["d", "h", "min", "s"],
@@ -78,7 +78,7 @@ pub fn unit_keys(typed: &str, unit: Unit, on_type: Callback<String>) -> Html {
     html! { <span class="unit-keys" role="group" aria-label="Units">{ for units.iter().map(key) }</span> }
 }
 
-/// What was typed, with a unit in the place of one that stands at its end.
+/// Appends a unit to the typed text, replacing any trailing unit.
 fn with_unit(typed: &str, unit: &str) -> String {
     let number = typed.trim_end_matches(|letter: char| !letter.is_ascii_digit());
     match unit {
@@ -89,7 +89,7 @@ fn with_unit(typed: &str, unit: &str) -> String {
     }
 }
 
-/// What came of it: right, near or not, beside the model's answer and how it is worked out.
+/// Renders the verdict with the correct answer and the worked solution.
 pub fn number_result(checked: &Checked, card: &Card, asked: &Asked) -> Html {
     let (class, sign) = match checked.verdict {
         Verdict::Right => ("right", "✓ Right"),

@@ -1,4 +1,4 @@
-//! A question for an order: steps that are moved by buttons, by Alt and an arrow, or dragged, then each marked.
+//! Ordering flashcards: steps that are reordered with buttons, Alt and an arrow key, or by dragging, and then marked.
 
 use web_sys::Element;
 use yew::prelude::*;
@@ -8,7 +8,7 @@ use crate::platform::browser;
 use crate::study::shuffle::{Arranged, moved};
 use crate::ui::rich_text::definition;
 
-/// The steps, while one thinks.
+/// Renders the unanswered question.
 pub fn to_arrange(
     steps: &[Vec<Inline>],
     arranged: &Arranged,
@@ -33,7 +33,7 @@ pub fn to_arrange(
     }
 }
 
-/// Steps in the order in which they stand, each with what moves it. `on_move` hears from which place to which.
+/// Renders a sortable list of steps. `on_move` receives the source and destination positions.
 pub fn movable(steps: &[&[Inline]], on_move: &Callback<[usize; 2]>) -> Html {
     let step = |(place, text): (usize, &&[Inline])| {
         let mover = |to: Option<usize>, button: &'static str| {
@@ -41,7 +41,7 @@ pub fn movable(steps: &[&[Inline]], on_move: &Callback<[usize; 2]>) -> Html {
             move || {
                 let Some(to) = to else { return };
                 on_move.emit([place, to]);
-                // Buttons stay with their places, so the focus follows the step.
+                // Buttons are keyed by position, so move the focus along with the step.
                 browser::focus(&format!("#step-{to}-{button}"));
             }
         };
@@ -92,10 +92,11 @@ pub fn movable(steps: &[&[Inline]], on_move: &Callback<[usize; 2]>) -> Html {
     }
 }
 
-/// The mark of the step that is being dragged. It is the pointer's and not the page's, which knows orders alone.
+/// Attribute that marks the dragged step. It is set directly in the DOM, because the component's state holds only the
+/// order.
 const HELD: &str = "data-held";
 
-/// Takes hold of the step under the pointer, unless that is on one of its buttons.
+/// Starts dragging the step under the pointer, unless the pointer is on one of its buttons.
 fn hold(event: &PointerEvent) -> Option<()> {
     let target = event.target_dyn_into::<Element>()?;
     if event.button() != 0 || target.closest("button").ok()?.is_some() {
@@ -110,7 +111,7 @@ fn hold(event: &PointerEvent) -> Option<()> {
     list.set_pointer_capture(event.pointer_id()).ok()
 }
 
-/// From which place to which the pointer has dragged the step that it holds.
+/// Returns the source and destination if the drag has moved the step.
 fn dragged(event: &PointerEvent) -> Option<[usize; 2]> {
     let list = event.target_dyn_into::<Element>()?.closest(".to-order").ok()??;
     if !list.has_pointer_capture(event.pointer_id()) {
@@ -135,13 +136,13 @@ fn steps_of(list: &Element) -> impl Iterator<Item = Element> {
     std::iter::successors(list.first_element_child(), Element::next_element_sibling)
 }
 
-/// Where a step belongs that is held at a height: behind all others whose middles are above. So steps of different
-/// heights do not jump to and fro.
+/// Returns the position for a step dragged to `y`: after every other step whose midpoint is above it. Using midpoints
+/// stops steps of different heights from oscillating.
 fn place_for(held: usize, y: f64, middles: impl Iterator<Item = f64>) -> usize {
     middles.enumerate().filter(|(place, middle)| *place != held && *middle < y).count()
 }
 
-/// The steps as they were put, each marked; right is the order as a whole.
+/// Renders the submitted order with each step marked. The answer is correct only if all steps are.
 pub fn arranged_result(steps: &[Vec<Inline>], order: &[usize]) -> Html {
     let step = |(place, step): (usize, &usize)| {
         let (class, mark) = match place == *step {

@@ -1,7 +1,8 @@
-//! The run that a card had predicted: its lab in a frame, asked what came of it.
+//! Runs a prediction card's scenario in an embedded lab, and reads the outcome from it.
 //!
-//! The frame says when it stands, is asked for its report, and the choice is what happened whose line the report has.
-//! If nothing comes, as where frames are not allowed, the card's own answer stands: the tests run every prediction.
+//! When the iframe posts `ready`, it is asked for its report. The outcome is the choice whose expected line occurs in
+//! the report. If no report arrives, for example because iframes are blocked, the card's own answer is used; the tests
+//! verify every prediction.
 
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
@@ -17,26 +18,26 @@ use crate::platform::query;
 use crate::platform::route::Route;
 use crate::ui::auto_iframe::{VERSION, get, message_of, resize};
 
-/// How long a frame may take to load and to run, in milliseconds.
+/// Timeout for the iframe to load and run, in milliseconds.
 const PATIENCE_MS: u32 = 20_000;
 
 /// The run's outcome.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct FrameOutcome {
-    /// The choice by its place in the card: 0 is the answer.
+    /// Index of the choice in the card; 0 is the card's answer.
     pub choice: usize,
-    /// Whether the frame said so; otherwise the card does.
+    /// Whether the outcome came from the iframe rather than from the card.
     pub is_seen: bool,
 }
 
 #[derive(Properties, PartialEq)]
 pub struct RunFrameProps {
     pub predict: &'static Predict,
-    /// Told once.
+    /// Called exactly once.
     pub on_outcome: Callback<FrameOutcome>,
 }
 
-/// The lab in a frame, with a link to it.
+/// The embedded lab, with a link to the full page.
 #[component]
 pub fn RunFrame(props: &RunFrameProps) -> Html {
     let site = use_site();
@@ -90,7 +91,7 @@ pub fn RunFrame(props: &RunFrameProps) -> Html {
     }
 }
 
-/// The address by the name of its file where this page was asked for by that: hosts of courses serve no folders.
+/// Adds `index.html` to the URL if the current page's URL has it, because LMS hosts do not serve directory indexes.
 fn with_file(address: String) -> String {
     const FILE: &str = "index.html";
     match browser::address() {
@@ -99,7 +100,7 @@ fn with_file(address: String) -> String {
     }
 }
 
-/// Which choice's line a report has; the card's own answer where it has none or several.
+/// Returns the choice whose line occurs in the report, or the card's answer if none or several do.
 fn outcome(report: &str, predict: &Predict) -> FrameOutcome {
     let mut shown = predict.shows.iter().enumerate().filter(|(_, line)| report.contains(line.as_str()));
     match (shown.next(), shown.next()) {
@@ -108,7 +109,7 @@ fn outcome(report: &str, predict: &Predict) -> FrameOutcome {
     }
 }
 
-/// Takes a message: the report, if it is that of this frame. A frame that stands is asked for it.
+/// Handles a message from the iframe, and returns the report if the message contains it.
 fn heard(event: &Event, frame: &Element) -> Option<String> {
     let (kind, data) = message_of(event, frame)?;
     match kind.as_str() {
@@ -119,7 +120,7 @@ fn heard(event: &Event, frame: &Element) -> Option<String> {
             }
             let target = get(frame.as_ref(), "contentWindow")?;
             let post: Function = get(&target, "postMessage")?.dyn_into().ok()?;
-            // To this site's own pages and no other.
+            // The target origin "/" restricts delivery to the same origin.
             post.call2(&target, &question, &JsValue::from_str("/")).ok()?;
             None
         }

@@ -1,11 +1,11 @@
-//! How well a card was known: a button for each rating, with when the card would come again.
+//! The self-rating buttons of a flashcard.
 
 use yew::prelude::*;
 
 use super::answering::Revealed;
 use crate::study::progress::Rating;
 
-/// How well it was known: a button for each rating, with when the card would come again.
+/// Renders a button for each allowed rating, with the resulting review interval.
 pub fn ratings(shown: &Revealed, on_rate: &Callback<Rating>) -> Html {
     let given = shown.review.as_ref().and_then(|review| review.rating);
     let rating = |(at, rating): (usize, Rating)| {
@@ -31,7 +31,7 @@ pub fn ratings(shown: &Revealed, on_rate: &Callback<Rating>) -> Html {
     }
 }
 
-/// A rating's name on its button.
+/// Returns a rating's button label.
 fn rating_name(rating: Rating) -> &'static str {
     match rating {
         Rating::Again => "Again",
@@ -41,7 +41,7 @@ fn rating_name(rating: Rating) -> &'static str {
     }
 }
 
-/// When a card comes again, after so many days.
+/// Formats a review interval: `tomorrow`, `in 3 days`.
 pub fn when(days: u32) -> String {
     match days {
         0 => "today".to_owned(),

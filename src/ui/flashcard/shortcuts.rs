@@ -1,24 +1,24 @@
-//! The keys that questions know, in cards and in exams: they work while the focus is in the question.
+//! Keyboard shortcuts for flashcards and exam questions. They apply while focus is in the question.
 
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A key with a meaning in a question.
+/// A keyboard shortcut in a question.
 pub enum Key {
-    /// From 0 for the key 1.
+    /// Zero-based: key 1 is `Digit(0)`.
     Digit(usize),
-    /// Enter or Space, unless it presses what has the focus.
+    /// Enter or Space, unless it activates the focused element.
     Go,
 }
 
-/// The key that was pressed, if it has a meaning here and no other one where the focus is.
+/// Returns the shortcut for a key event, unless the focused element uses that key itself.
 pub fn pressed(event: &KeyboardEvent) -> Option<Key> {
     if event.ctrl_key() || event.meta_key() || event.alt_key() || event.repeat() {
         return None;
     }
     let key = event.key();
-    // Space ticks a box and chooses an option; Enter does neither.
+    // Space toggles checkboxes and radio buttons; Enter does not.
     let others = match key.as_str() {
         "Enter" => "a, button, summary, [type=text]",
         " " => "a, button, summary, input",

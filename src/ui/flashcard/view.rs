@@ -1,4 +1,4 @@
-//! What a card shows: what it asks for, then what came of it, why, and the run that proves it.
+//! Renders a flashcard: the question, then the result, the explanation and the evidence.
 
 use yew::prelude::*;
 
@@ -16,7 +16,7 @@ use crate::ui::rich_text::rich_text;
 use crate::ui::widgets::nothing;
 
 impl Answering {
-    /// What the card asks for, or what came of it.
+    /// Renders the answer controls, or the result once answered.
     pub fn view(&self) -> Html {
         match (&self.card.kind, &*self.stage, &*self.asked) {
             (Kind::Numeric(_), Stage::Revealed(Revealed { given: Given::Number(checked), .. }), Some(asked)) => {
@@ -48,7 +48,7 @@ impl Answering {
         }
     }
 
-    /// The choices; of a prediction, what the run came to.
+    /// Renders the choices and, for a prediction, the run's outcome.
     fn offered(&self) -> Html {
         let chosen = match &*self.stage {
             Stage::Revealed(shown) => shown.given.choice(),
@@ -92,7 +92,7 @@ impl Answering {
         })
     }
 
-    /// The run of a prediction, from the moment that it was made. On wide pages it stands beside the question.
+    /// Renders the embedded run once a prediction has been made. On wide pages it is next to the question.
     pub fn run(&self) -> Html {
         let Kind::Predict(predict) = &self.card.kind else { return nothing() };
         let predicted = match &*self.stage {
@@ -104,7 +104,7 @@ impl Answering {
         html! { <RunFrame {predict} {on_outcome} /> }
     }
 
-    /// Why, the run that proves it, and how well it was known.
+    /// Renders the explanation, the evidence links and the rating buttons.
     pub fn after(&self, on_rate: &Callback<Rating>) -> Html {
         let Stage::Revealed(shown) = &*self.stage else { return html! { <div hidden=true></div> } };
         let card = self.card;
@@ -135,7 +135,7 @@ impl Answering {
     }
 }
 
-/// The choices while the run is made: what was predicted, and no way back.
+/// Renders the disabled choices while the run is in progress, with the prediction marked.
 fn predicted_view(offered: &Choices, predicted: usize) -> Html {
     let choice = |(at, text): (usize, &Html)| {
         let mark = if at == predicted { "Your prediction: " } else { "" };
@@ -150,7 +150,7 @@ fn predicted_view(offered: &Choices, predicted: usize) -> Html {
     html! { <ul class="choices" aria-label={offered.label}>{ for offered.texts.iter().enumerate().map(choice) }</ul> }
 }
 
-/// The answer of a card without choices, or the button that reveals it.
+/// Renders a recall card's answer, or the button that reveals it.
 fn revealed(card: &Card, stage: &Stage, onclick: Callback<MouseEvent>) -> Html {
     match stage {
         Stage::Thinking | Stage::Running(_) => {
@@ -160,7 +160,7 @@ fn revealed(card: &Card, stage: &Stage, onclick: Callback<MouseEvent>) -> Html {
     }
 }
 
-/// Why a choice is wrong.
+/// Renders the explanation of why a choice is wrong.
 fn note_view(note: Option<Note<'_>>) -> Html {
     html! {
         <div role="status">

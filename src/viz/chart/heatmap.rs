@@ -1,41 +1,41 @@
-//! How much was done on each of many days: a column for each week, larger and darker squares for busier days; the same
-//! as a table.
+//! A calendar heatmap of daily activity: one column per week, with larger and darker squares for busier days. The same
+//! data is available as a table.
 
 use yew::prelude::*;
 
 use crate::study::scheduler::Day;
 use crate::ui::table::{head, row, table};
 
-/// The months' short names.
+/// Abbreviated month names.
 pub const MONTHS: [&str; 12] = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
-/// From how many a square is of the next size.
+/// The count at which each square size begins.
 const LEVELS: [usize; 4] = [1, 5, 15, 30];
-/// The squares' sides, in pixels; the first is for days of nothing.
+/// Side lengths of the squares in pixels. The first is for days without activity.
 const SIDES: [usize; 5] = [2, 5, 8, 10, 12];
 const STEP: usize = 14;
 const LEFT: usize = 30;
 const TOP: usize = 18;
 
-/// A day as a date: `21 Nov`.
+/// Formats a day: `21 Nov`.
 pub fn date_name(day: Day) -> String {
     let date = day.date();
     format!("{} {}", date.day, MONTHS[date.month - 1])
 }
 
-/// How many days fill so many whole weeks and the present one.
+/// Returns the number of days in `n_weeks` full weeks plus the current week so far.
 pub fn days_of_weeks(n_weeks: usize, today: Day) -> usize {
     n_weeks * 7 + today.weekday() + 1
 }
 
-/// The calendar of days up to today, the oldest first: [`days_of_weeks`] of them.
+/// Renders the heatmap. `counts` has [`days_of_weeks`] entries, oldest first, ending today.
 pub fn calendar(title: &'static str, counts: &[usize], today: Day) -> Html {
     let day = |at: usize| Day(today.0 - (counts.len() - 1 - at) as i64);
     let (width, height) = (LEFT + counts.len().div_ceil(7) * STEP, TOP + 7 * STEP);
     let level = |(at, path): (usize, String)| {
         html! { <path key={at} class={format!("level-{at}")} d={path} /> }
     };
-    // The first week of each month bears its name.
+    // Label the first week of each month.
     let month = |at: usize| {
         let date = day(at).date();
         let x = (LEFT + at / 7 * STEP).to_string();
@@ -64,7 +64,7 @@ pub fn calendar(title: &'static str, counts: &[usize], today: Day) -> Html {
     }
 }
 
-/// The squares of each size, as a path each.
+/// Returns one path per square size.
 fn squares(counts: &[usize]) -> [String; 5] {
     let mut paths = [const { String::new() }; 5];
     for (at, count) in counts.iter().enumerate() {

@@ -1,5 +1,5 @@
-//! Line charts: series over a linear or logarithmic axis, with bands, published values, and where we are now; the same
-//! as a table. Lines differ in their pattern first and in their colour second.
+//! Line charts with linear or logarithmic axes, confidence bands, reference markers and a cursor, plus the same data as
+//! a table. Series differ by dash pattern first and by colour second.
 
 pub mod axis;
 pub mod heatmap;
@@ -12,30 +12,30 @@ use super::strings;
 use crate::ui::format::fixed;
 use crate::ui::table::{row, table, text};
 
-/// An axis.
+/// A chart axis.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Axis {
-    /// What it shows, with the unit: `Time since the write, ms`.
+    /// The quantity and its unit: `Time since the write, ms`.
     pub label: String,
-    /// For a logarithmic axis above zero.
+    /// Must be positive on a logarithmic axis.
     pub from: f64,
     pub to: f64,
     pub is_log: bool,
-    /// How many decimals its values have in the table.
+    /// Decimals shown in the table.
     pub decimals: u32,
 }
 
-/// A line.
+/// One line of a chart.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Series {
     pub name: String,
-    /// By rising x.
+    /// Sorted by x.
     pub points: Vec<(f64, f64)>,
-    /// Around the line: low and high for each of its points; empty for none.
+    /// The (low, high) bounds at each point; empty for no band.
     pub band: Vec<(f64, f64)>,
 }
 
-/// A value from elsewhere, such as a published one.
+/// A reference point, such as a published measurement.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Marker {
     pub x: f64,
@@ -43,30 +43,30 @@ pub struct Marker {
     pub name: String,
 }
 
-/// A chart.
+/// A line chart.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Chart {
-    /// What it shows, in a sentence, with its result; it is the picture's description.
+    /// The text alternative: one sentence with the chart's conclusion.
     pub description: String,
     pub x: Axis,
     pub y: Axis,
-    /// At most four: there are no more patterns.
+    /// At most four, because there are four dash patterns.
     pub series: Vec<Series>,
     pub markers: Vec<Marker>,
-    /// The present x.
+    /// The x value to highlight.
     pub here: Option<f64>,
-    /// Whether it is drawn for a narrow page.
+    /// Whether to use the narrow layout.
     pub is_narrow: bool,
 }
 
-/// The most lines of a chart's table.
+/// Maximum number of rows in the table.
 const ROWS_MAX: usize = 16;
 const LEFT: i32 = 46;
 const RIGHT: i32 = 20;
 const TOP: i32 = 26;
 const BOTTOM: i32 = 40;
 
-/// Where values stand, in tenths of a unit.
+/// Maps data values to SVG coordinates, in tenths of a unit.
 struct Plot<'a> {
     chart: &'a Chart,
     width: i32,
@@ -74,7 +74,7 @@ struct Plot<'a> {
 }
 
 impl Axis {
-    /// Where a value stands between the ends of the axis, 0 to 1 within it.
+    /// Returns a value's position on the axis, from 0 to 1 if it is in range.
     fn share(&self, value: f64) -> f64 {
         match self.is_log {
             true => (log2(value) - log2(self.from)) / (log2(self.to) - log2(self.from)),
@@ -82,7 +82,7 @@ impl Axis {
         }
     }
 
-    /// Round values along it, in millionths.
+    /// Returns about `count` ticks, in millionths.
     fn ticks(&self, count: u32) -> Vec<i64> {
         let (from, to) = (millionths(self.from), millionths(self.to));
         if self.is_log { log_ticks(from, to, count) } else { ticks(from, to, count) }
@@ -90,7 +90,7 @@ impl Axis {
 }
 
 impl Series {
-    /// The place of the last point at or before x, and how far x is towards the next one.
+    /// Returns the index of the last point at or before `x`, and the fraction of the way to the next one.
     fn before(&self, x: f64) -> Option<(usize, f64)> {
         let at = self.points.partition_point(|(other, _)| *other <= x).checked_sub(1)?;
         match (self.points[at], self.points.get(at + 1)) {
@@ -99,7 +99,7 @@ impl Series {
         }
     }
 
-    /// The value at x, in between by the straight line.
+    /// Returns the linearly interpolated value at `x`.
     pub fn value(&self, x: f64) -> Option<f64> {
         let (at, share) = self.before(x)?;
         let next = self.points.get(at + 1).unwrap_or(&self.points[at]);
@@ -142,7 +142,7 @@ fn tenths(value: i32) -> String {
     format!("{sign}{}.{}", value.abs() / 10, value.abs() % 10)
 }
 
-/// The chart with its legend and its table.
+/// Renders the chart with its legend and table.
 pub fn chart(chart: &Chart) -> Html {
     html! {
         <figure class="chart">
@@ -156,12 +156,12 @@ pub fn chart(chart: &Chart) -> Html {
     }
 }
 
-/// The chart alone.
+/// Renders only the chart's SVG.
 pub fn picture(chart: &Chart) -> Html {
     let plot = Plot::of(chart);
     let (width, height) = (plot.width, plot.height);
     let (plot_width, plot_height) = (width - LEFT - RIGHT + 8, height - TOP - BOTTOM + 8);
-    // A picture within the picture: what lies beyond the axes is cut off.
+    // The nested SVG clips whatever lies outside the axes.
     html! {
         <svg class="chart-picture" role="img" aria-label={chart.description.clone()}
             viewBox={format!("0 0 {width} {height}")}>
@@ -224,7 +224,7 @@ fn line(plot: &Plot, at: usize, series: &Series) -> Html {
     }
 }
 
-/// The present x, and a dot on every line there.
+/// Renders the cursor, with a dot on each series.
 fn here(plot: &Plot) -> Html {
     let Some(x) = plot.chart.here else { return html! { <g></g> } };
     let dots = plot.chart.series.iter().enumerate().filter_map(|(at, series)| Some((at, series.value(x)?)));
@@ -281,7 +281,7 @@ fn legend(chart: &Chart) -> Html {
     }
 }
 
-/// The same as a table: not each of the points, but evenly many of them.
+/// Renders an evenly spaced sample of the points as a table.
 fn values(chart: &Chart) -> Html {
     let xs: Vec<f64> = chart.series.first().into_iter().flat_map(|series| &series.points).map(|(x, _)| *x).collect();
     let n_rows = xs.len().min(ROWS_MAX);

@@ -1,4 +1,5 @@
-//! The cards of each of the next days, as bars: those seen before are filled, new ones outlined. The same as a table.
+//! A bar chart of the cards due on each of the coming days: reviews filled, new cards outlined. The same data is
+//! available as a table.
 
 use yew::prelude::*;
 
@@ -11,7 +12,7 @@ const LEFT: usize = 30;
 const TOP: usize = 10;
 const HEIGHT: usize = 90;
 
-/// Bars for today and the days after: how many cards are due and how many are new. The day of an exam is marked.
+/// Renders the forecast from `[due, new]` counts that start today, and marks the exam day.
 pub fn bars(counts: &[[usize; 2]], today: Day, exam: Option<Day>) -> Html {
     let most = counts.iter().map(|[due, new]| due + new).max().unwrap_or_default().max(1);
     let step = (WIDTH - LEFT) / counts.len().max(1);
@@ -20,7 +21,7 @@ pub fn bars(counts: &[[usize; 2]], today: Day, exam: Option<Day>) -> Html {
     for (at, counts) in counts.iter().enumerate() {
         let mut foot = bottom;
         for (path, count) in paths.iter_mut().zip(counts).filter(|(_, count)| **count > 0) {
-            // One card is seen beside a hundred.
+            // Keep a single card visible next to a hundred.
             let height = (count * HEIGHT / most).max(2);
             *path += &format!("M{} {foot}v-{height}h{}v{height}z", LEFT + at * step, step - 3);
             foot -= height;

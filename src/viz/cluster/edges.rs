@@ -1,5 +1,5 @@
-//! The links of a cluster: those that work, those that are cut, those where messages wait. A few paths, however many
-//! links there are; only what can be clicked is one element a link.
+//! The network links of the cluster view: working, partitioned or holding messages. All links share a few paths; only
+//! the hit areas are one element per link.
 
 use faultline_model::ids::Endpoint;
 use yew::prelude::*;
@@ -9,10 +9,10 @@ use super::layout::{Layout, Place};
 use super::state::ClusterState;
 use crate::viz::playback::trace_index::Film;
 
-/// With more endpoints than this, links are too close to each other to be clicked.
+/// With more endpoints than this, links are too close together to click.
 const CLICKED_MAX: usize = 18;
 
-/// The data of the paths.
+/// SVG path data.
 #[derive(Default)]
 struct Paths {
     free: String,
@@ -21,7 +21,7 @@ struct Paths {
     held_marks: String,
 }
 
-/// All links that anybody uses.
+/// Renders all links that are in use.
 pub fn links(film: &Film, layout: &Layout, state: &ClusterState, desk: &Desk) -> Html {
     let mut paths = Paths::default();
     let mut hits = Vec::new();
@@ -77,7 +77,7 @@ impl Paths {
     }
 }
 
-/// The links that a cut would cut.
+/// Returns the links that the partition being drawn would cut.
 fn preview(film: &Film, layout: &Layout, cut: Cut) -> String {
     let mut lines = String::new();
     for (i, from) in layout.places.iter().enumerate() {
@@ -91,8 +91,8 @@ fn preview(film: &Film, layout: &Layout, cut: Cut) -> String {
     lines
 }
 
-/// Whether messages go that way: between replicas in one place, between a client and its own, and wherever they do in
-/// this run.
+/// Returns whether to draw a link: between replicas at one site, between a client and its default replica, and wherever
+/// this run sends a message.
 fn is_used(film: &Film, layout: &Layout, a: Endpoint, b: Endpoint) -> bool {
     let is_usual = match (a, b) {
         (Endpoint::Replica(_), Endpoint::Replica(_)) => layout.frames.is_empty(),
@@ -103,13 +103,14 @@ fn is_used(film: &Film, layout: &Layout, a: Endpoint, b: Endpoint) -> bool {
     is_usual || film.has_message_between(a, b)
 }
 
-/// A line between two places, for the data of a path.
+/// Returns path data for a line between two nodes.
 fn line(from: Place, to: Place) -> String {
     let (from, to) = (from.joint(), to.joint());
     format!("M{} {}L{} {}", from.x, from.y, to.x, to.y)
 }
 
-/// A crack through the link, or a barred arrow head where one direction is cut; at so many quarters of the way.
+/// Returns a crack across the link, or a barred arrowhead for a one-way partition, at `quarters` quarters of its
+/// length.
 fn cut_mark(layout: &Layout, from: Endpoint, to: Endpoint, quarters: i32) -> String {
     let (from, to) = (layout.place(from).joint(), layout.place(to).joint());
     let (x, y) = (from.x + (to.x - from.x) * quarters / 4, from.y + (to.y - from.y) * quarters / 4);
@@ -135,7 +136,7 @@ fn cut_mark(layout: &Layout, from: Endpoint, to: Endpoint, quarters: i32) -> Str
     }
 }
 
-/// Two short bars beside the door of the receiver.
+/// Returns two short bars near the receiver.
 fn held_mark(layout: &Layout, from: Endpoint, to: Endpoint) -> String {
     let (x, y) = layout.on_the_way(from, to, 3_500);
     let ((ax, ay), (nx, ny)) = axes(layout.place(from).joint(), layout.place(to).joint(), 6);
@@ -146,7 +147,7 @@ fn held_mark(layout: &Layout, from: Endpoint, to: Endpoint) -> String {
     bar(-1) + &bar(1)
 }
 
-/// A vector of that length along a link, and one across it.
+/// Returns vectors of the given length along and across a link.
 fn axes(from: Place, to: Place, length: i32) -> ((i32, i32), (i32, i32)) {
     let (dx, dy) = (to.x - from.x, to.y - from.y);
     let whole = (dx * dx + dy * dy).isqrt().max(1);

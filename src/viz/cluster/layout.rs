@@ -1,18 +1,18 @@
-//! Where the parts of a cluster stand: pure geometry, no Yew. `cluster_flight` says where messages are between them.
+//! Layout of the cluster view: pure geometry in integer SVG units. `message_path` places the messages.
 //!
-//! Replicas stand on an ellipse, from the top clockwise. A few clients are people to the left and to the right of them.
-//! Where there are more, or the page is low, a client stands outside, beside the replica that it uses by default; where
-//! there is no room for that, in a row above or below. Both rings fill the picture, whatever the
-//! number of replicas. Where replicas stand at several sites, each site is a column, its clients above its replicas;
-//! the middle one of three stands lower, so that the way between the outer ones is free. Lengths are whole units of
-//! the drawing.
+//! Replicas lie on an ellipse, clockwise from the top. A few clients are drawn as avatars to their left and right. With
+//! more clients, or on a low page, each client is outside the ellipse next to its default replica, or in a row above or
+//! below if there is no space. Both rings fill the view for any number of replicas.
+//!
+//! With several sites, each site is a column with its clients above its replicas. The middle one of three is lower, so
+//! that the links between the outer two are clear.
 
 use faultline_model::ids::Endpoint;
 use faultline_model::network::Sites;
 
 use crate::ui::viewport::Room;
 
-/// How large a picture is.
+/// The size of a visualisation in SVG units.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Size {
     pub width: i32,
@@ -22,13 +22,13 @@ pub struct Size {
 impl Size {
     /// For a wide page.
     pub const WIDE: Size = Size { width: 680, height: 400 };
-    /// For a phone, and for two pictures side by side.
+    /// For a phone, and for two views side by side.
     pub const SMALL: Size = Size { width: 360, height: 370 };
-    /// For a page that is not a phone's but low, such as one inside another page.
+    /// For a wide but low page, such as an iframe.
     pub const LOW: Size = Size { width: 640, height: 268 };
-    /// One of several pictures side by side.
+    /// One of several views side by side.
     pub const BESIDE: Size = Size { width: 360, height: 330 };
-    /// One of several below each other on a phone, of up to three replicas.
+    /// One of several views stacked on a phone, with up to three replicas.
     pub const STACKED: Size = Size { width: 390, height: 196 };
     /// One of several side by side on a low page.
     pub const LOW_BESIDE: Size = Size { width: 300, height: 240 };
@@ -43,7 +43,7 @@ impl Size {
 }
 
 impl Room {
-    /// The size of a picture that has the page's width.
+    /// Returns the size of a full-width visualisation.
     pub fn picture(self) -> Size {
         match self {
             Room { is_low: true, .. } => Size::LOW,
@@ -52,7 +52,7 @@ impl Room {
         }
     }
 
-    /// The size of one of several pictures: side by side, or on a phone below each other, so that all are in sight.
+    /// Returns the size of one of several visualisations: side by side, or stacked on a phone so that all are visible.
     pub fn picture_beside(self, n_replicas: u8) -> Size {
         match self {
             Room { is_low: true, .. } => Size::LOW_BESIDE,
@@ -62,21 +62,21 @@ impl Room {
     }
 }
 
-/// Where an endpoint stands.
+/// The position and size of a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Place {
     pub endpoint: Endpoint,
-    /// The middle.
+    /// Centre.
     pub x: i32,
     pub y: i32,
     pub half_width: i32,
     pub half_height: i32,
-    /// How far to the right of the middle its links begin, if they do not lead to the card as a whole.
+    /// Horizontal offset from the centre at which links attach; 0 if they attach to the whole box.
     pub port: i32,
 }
 
 impl Place {
-    /// Where its links lead to.
+    /// Returns the box or point at which links attach.
     pub fn joint(self) -> Place {
         match self.port {
             0 => self,
@@ -84,13 +84,13 @@ impl Place {
         }
     }
 
-    /// Whether there is room for a person with a speech bubble above.
+    /// Returns whether the node is drawn as an avatar with a speech bubble.
     pub fn is_person(&self) -> bool {
         self.port != 0
     }
 }
 
-/// Where all endpoints stand.
+/// The positions of all nodes.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Layout {
     pub size: Size,
@@ -100,7 +100,7 @@ pub struct Layout {
     pub frames: Vec<Frame>,
 }
 
-/// The frame of a site.
+/// The box of a site.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Frame {
     pub x: i32,
@@ -108,34 +108,34 @@ pub struct Frame {
     pub width: i32,
     pub height: i32,
 }
-/// Around everything.
+/// Margin around the view.
 const MARGIN: i32 = 6;
 /// Between a client and its replica.
 const GAP: i32 = 22;
 /// The same on a low picture, where clients stand to the left and to the right.
 const LOW_GAP: i32 = 48;
-/// Half of a client's card.
+/// Half the size of a client's card.
 const CLIENT: (i32, i32) = (60, 20);
 /// The same on a low picture, and beside many replicas.
 const SMALL_CLIENT: (i32, i32) = (50, 18);
-/// With more replicas there is no room for clients beside them.
+/// With more replicas, clients do not fit next to them.
 const RING_MAX: u8 = 9;
-/// Half of the room of a person with a speech bubble.
+/// Half the size of an avatar with its speech bubble.
 const PERSON: (i32, i32) = (62, 74);
-/// How far below the top, or above the bottom, they stand.
+/// Distance of avatars from the top or bottom edge.
 const PERSON_Y: i32 = 86;
-/// The room for people on either side, and for what is said above a replica's card.
+/// Space for avatars on either side, and for the label above a replica.
 const PEOPLE_ROOM: (i32, i32) = (162, 20);
-/// More people than this do not fit beside the replicas, nor do more replicas between them.
+/// The most clients that fit as avatars, and the most replicas that fit between them.
 const PEOPLE_MAX: u8 = 4;
 const BETWEEN_MAX: u8 = 5;
-/// The room for a site's name.
+/// Height of a site's name.
 const FRAME_HEAD: i32 = 22;
 /// A full turn, in tenths of a degree.
 pub const TURN: i32 = 3_600;
 
 impl Layout {
-    /// The places of a cluster.
+    /// Lays out a cluster at one site.
     pub fn new(n_replicas: u8, n_clients: u8, size: Size) -> Layout {
         let ring: Vec<i32> = (0..n_replicas).map(|replica| angle(replica, n_replicas)).collect();
         let is_wide = !size.is_narrow() && !size.is_low();
@@ -171,7 +171,7 @@ impl Layout {
         Layout { size, places, n_replicas, frames: Vec::new() }
     }
 
-    /// People on both sides, who stay where they are when others come.
+    /// Lays out clients as avatars on both sides. Adding a client does not move the others.
     fn with_people(ring: &[i32], n_clients: u8, size: Size) -> Layout {
         let n_replicas = ring.len() as u8;
         let half = if n_replicas <= 3 { (66, 40) } else { (56, 34) };
@@ -193,7 +193,7 @@ impl Layout {
         Layout { size, places: replicas.chain(clients).collect(), n_replicas, frames: Vec::new() }
     }
 
-    /// The places of a cluster at several sites.
+    /// Lays out a cluster at several sites.
     pub fn at_sites(sites: Sites, n_clients: u8, size: Size) -> Layout {
         let n = i32::from(sites.n);
         let gap = size.width / 24;
@@ -216,7 +216,7 @@ impl Layout {
         Layout { size, places, n_replicas, frames }
     }
 
-    /// Whether a client stands beside that replica.
+    /// Returns whether a client is placed next to this replica.
     pub fn is_beside(&self, client: u8, replica: u8) -> bool {
         let (n_sites, n_replicas) = (self.frames.len() as u8, self.n_replicas.max(1));
         match n_sites {
@@ -225,7 +225,7 @@ impl Layout {
         }
     }
 
-    /// Where an endpoint stands; one that is not there stands where the first does.
+    /// Returns an endpoint's box, or the first node's if the endpoint does not exist.
     pub fn place(&self, endpoint: Endpoint) -> Place {
         let at = match endpoint {
             Endpoint::Replica(replica) => usize::from(replica),
@@ -236,12 +236,12 @@ impl Layout {
     }
 }
 
-/// The place of a replica in the frame of its site: the first one above the others.
+/// Places a replica within its site, the first above the others.
 fn replica_at(replica: u8, sites: Sites, frame: Frame, size: Size) -> Place {
     let (nth, n_below) = (i32::from(replica % sites.size), i32::from(sites.size) - 1);
     let is_lower = sites.n == 3 && sites.of_replica(replica) == 1;
     let is_first = nth == 0;
-    // How far down, in percent of the room below the clients.
+    // Vertical position, in percent of the space below the clients.
     let share = match (is_first, n_below, is_lower) {
         (true, 0, true) => 85,
         (true, 0, false) => 35,
@@ -257,7 +257,7 @@ fn replica_at(replica: u8, sites: Sites, frame: Frame, size: Size) -> Place {
         (false, false) => 31,
         (false, true) => 21,
     };
-    // There has to be a way from one site to the next.
+    // Leave space for the links between sites.
     let half_width = ((frame.width - 12) / (2 * n_in_row) - 2).min((frame.width / 4).max(38));
     let half = (half_width, half_height);
     let top = frame.y + FRAME_HEAD + 2 * CLIENT.1 + 10 + half.1;
@@ -273,7 +273,7 @@ fn place(endpoint: Endpoint, (x, y): (i32, i32), (half_width, half_height): (i32
     Place { endpoint, x, y, half_width, half_height, port: 0 }
 }
 
-/// Half of a replica's card: the more there are, the smaller.
+/// Returns half the size of a replica's card, which shrinks as the cluster grows.
 fn replica_half(n_replicas: u8, size: Size) -> (i32, i32) {
     if size.is_low() {
         return match n_replicas {
@@ -293,13 +293,13 @@ fn replica_half(n_replicas: u8, size: Size) -> (i32, i32) {
     }
 }
 
-/// Where a replica stands on the ring: from the top clockwise; two stand side by side.
+/// Returns a replica's angle on the ring, clockwise from the top. Two replicas are side by side.
 fn angle(replica: u8, n_replicas: u8) -> i32 {
     let start = if n_replicas == 2 { TURN / 2 } else { -TURN / 4 };
     start + i32::from(replica) * TURN / i32::from(n_replicas.max(1))
 }
 
-/// Clients of the same replica share its part of the ring.
+/// Returns a client's angle. Clients of the same replica share its sector.
 fn client_angle(client: u8, n_replicas: u8, n_clients: u8) -> i32 {
     let n_replicas = n_replicas.max(1);
     let own = client % n_replicas;
@@ -309,10 +309,10 @@ fn client_angle(client: u8, n_replicas: u8, n_clients: u8) -> i32 {
     angle(own, n_replicas) + (2 * nth + 1 - n_sharing) * part / (2 * n_sharing)
 }
 
-/// Places on a ring that fills the picture up to the inset, for angles among `all` that are drawn.
+/// Places `angles` on an ellipse, scaled so that `all` angles fill the view up to the inset.
 fn spread(angles: &[i32], (all, n_replicas): (&[i32], u8), size: Size, inset: (i32, i32)) -> Vec<(i32, i32)> {
     let fit = |unit: fn(i32) -> i32, inset: i32, length: i32| {
-        // One or two replicas make no ring: theirs is whole, so that there is a middle.
+        // One or two replicas do not span a ring, so use the full circle to centre them.
         let whole = if n_replicas < 3 { &[-1_000, 1_000] } else { &[] as &[i32] };
         let ends = || all.iter().map(|angle| unit(*angle)).chain(whole.iter().copied());
         let (low, high) = (ends().min().unwrap_or_default(), ends().max().unwrap_or_default());
@@ -323,7 +323,7 @@ fn spread(angles: &[i32], (all, n_replicas): (&[i32], u8), size: Size, inset: (i
     fit(cosine, inset.0, size.width).into_iter().zip(fit(sine, inset.1, size.height)).collect()
 }
 
-/// Clients in a row above the upper replicas and one below the lower ones, each row from left to right.
+/// Places clients in a row above and a row below the replicas, each from left to right.
 fn rows(angles: &[i32], size: Size) -> Vec<Place> {
     let is_upper = |angle: i32| sine(angle) <= 0;
     let place_of = |(client, angle): (usize, &i32)| {
@@ -342,8 +342,8 @@ fn rows(angles: &[i32], size: Size) -> Vec<Place> {
     angles.iter().enumerate().map(place_of).collect()
 }
 
-/// The sine of tenths of a degree, in thousandths, to two of them: Bhaskara's approximation (7th century). A picture
-/// needs no more, and it is the same everywhere.
+/// Returns the sine of an angle in tenths of a degree, in thousandths, to within about 2. It uses Bhaskara's
+/// approximation (7th century), which is precise enough for drawing and identical on all platforms.
 pub fn sine(angle: i32) -> i32 {
     let angle = angle.rem_euclid(TURN);
     let (half, sign) = if angle < TURN / 2 { (angle, 1) } else { (angle - TURN / 2, -1) };
@@ -352,7 +352,7 @@ pub fn sine(angle: i32) -> i32 {
     sign * i32::try_from(4_000 * product / (4_050_000 - product)).unwrap_or_default()
 }
 
-/// What the tests of all geometry go through.
+/// Fixtures for the geometry tests.
 #[cfg(test)]
 pub mod testing {
     use faultline_model::ids::{CLIENTS_MAX, REPLICAS_MAX};
@@ -360,10 +360,10 @@ pub mod testing {
 
     use super::*;
 
-    /// The most replicas of one of several systems.
+    /// Maximum number of replicas in one of several systems.
     const BESIDE_MAX: u8 = 5;
 
-    /// Pictures of every size, with every number of replicas, clients and sites that fit.
+    /// Returns the layouts for every size and every supported number of replicas, clients and sites.
     pub fn every_layout() -> impl Iterator<Item = Layout> {
         let counts = (1..=REPLICAS_MAX).flat_map(|replicas| (0..=CLIENTS_MAX).map(move |clients| (replicas, clients)));
         let beside = counts.clone().filter(|(replicas, _)| *replicas <= BESIDE_MAX);

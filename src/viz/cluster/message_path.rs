@@ -1,5 +1,5 @@
-//! Where a message is at a time in the picture of a cluster: on its way from card to card, waiting at a door, or lost.
-//! Pure geometry, in tenths of a unit of the drawing.
+//! The position of a message in the cluster view over time: in flight, held at the receiver, or lost. Pure geometry, in
+//! tenths of an SVG unit.
 
 use faultline_model::ids::{Endpoint, MessageId};
 use faultline_model::tick::Tick;
@@ -7,16 +7,16 @@ use faultline_model::tick::Tick;
 use super::layout::{Layout, Place};
 use crate::viz::playback::trace_index::{Film, lost_from};
 
-/// How a message looks at a time.
+/// A message's state at one time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Phase {
     Moving,
-    /// It waits at the door of its receiver.
+    /// Held just before its receiver.
     Held,
     Lost,
 }
 
-/// A message at a time.
+/// A message's position and state at one time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Glyph {
     pub message: MessageId,
@@ -27,7 +27,7 @@ pub struct Glyph {
     pub phase: Phase,
 }
 
-/// The way of a message through the picture, from door to door.
+/// The path of a message from its sender to its receiver.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Flight {
     pub message: MessageId,
@@ -37,15 +37,15 @@ pub struct Flight {
     lost: Option<Tick>,
 }
 
-/// A whole way: fine enough for pixels, and far from overflowing.
+/// Fixed-point scale of a whole path: fine enough for pixels, and far from overflow.
 const WAY: i32 = 4_096;
-/// A message keeps to the right of its link, so that two that meet can be told apart.
+/// Messages keep to the right of their link, so that opposing messages do not overlap.
 const LANE: i32 = 7;
-/// Between the border of a card and a message at its door.
+/// Gap between a card and a message at the end of its path.
 const DOOR: i32 = 11;
 
 impl Layout {
-    /// The way of a message through the picture.
+    /// Returns a message's path.
     pub fn flight(&self, film: &Film, message: MessageId) -> Flight {
         let journey = film.recording().journey(message);
         Flight {
@@ -57,17 +57,17 @@ impl Layout {
         }
     }
 
-    /// Where the message of a slot is. `is_still` puts all that move in the middle of their way.
+    /// Returns the glyph in an animation slot. `is_still` (reduced motion) pins moving messages to the midpoint.
     pub fn glyph(&self, film: &Film, slot: usize, at: Tick, is_still: bool) -> Option<Glyph> {
         film.seen(slot, at).map(|message| self.flight(film, message).glyph(at, is_still))
     }
 
-    /// The place after so many 4096ths of the way, in tenths.
+    /// Returns the point at `share`/4096 of the path, in tenths.
     pub fn on_the_way(&self, from: Endpoint, to: Endpoint, share: i32) -> (i32, i32) {
         along(self.lane(from, to), share)
     }
 
-    /// From door to door on the right-hand lane, in tenths.
+    /// Returns the ends of the right-hand lane, in tenths.
     fn lane(&self, from: Endpoint, to: Endpoint) -> [(i32, i32); 2] {
         let (from, to) = (self.place(from).joint(), self.place(to).joint());
         let (dx, dy) = (to.x - from.x, to.y - from.y);
@@ -78,7 +78,7 @@ impl Layout {
             (x + side_x, y + side_y)
         };
         let (start, end) = (door(from, (dx, dy)), door(to, (-dx, -dy)));
-        // Cards that nearly touch leave no way: then everything happens in the middle of it.
+        // If the cards nearly touch, collapse the path to its midpoint.
         let is_turned = (end.0 - start.0) * dx + (end.1 - start.1) * dy < 0;
         let middle = (start.0.midpoint(end.0), start.1.midpoint(end.1));
         if is_turned { [middle, middle] } else { [start, end] }
@@ -86,7 +86,7 @@ impl Layout {
 }
 
 impl Flight {
-    /// The line from where it was sent to a place on its way, on the link itself, in tenths.
+    /// Returns the trail from the start of the path to a point on it, shifted onto the link, in tenths.
     pub fn behind(&self, (x, y): (i32, i32)) -> [(i32, i32); 2] {
         let [(x0, y0), (x1, y1)] = self.lane;
         let (dx, dy) = (x1 - x0, y1 - y0);
@@ -95,7 +95,7 @@ impl Flight {
         [(x0 + aside_x, y0 + aside_y), (x + aside_x, y + aside_y)]
     }
 
-    /// Where the message is while it is seen. `is_still` puts it in the middle of its way if it moves.
+    /// Returns the message's glyph at `at`. `is_still` (reduced motion) pins a moving message to the midpoint.
     pub fn glyph(&self, at: Tick, is_still: bool) -> Glyph {
         let lost = self.lost.filter(|lost| *lost <= at);
         let (phase, until) = match lost {
@@ -114,12 +114,12 @@ impl Flight {
     }
 }
 
-/// The place after so many 4096ths of a line.
+/// Returns the point at `share`/4096 of a line.
 fn along([(x0, y0), (x1, y1)]: [(i32, i32); 2], share: i32) -> (i32, i32) {
     (x0 + (x1 - x0) * share / WAY, y0 + (y1 - y0) * share / WAY)
 }
 
-/// Where a line from the middle in that direction leaves the card, in tenths.
+/// Returns where a ray from the centre leaves the card, in tenths.
 fn border(place: Place, (dx, dy): (i32, i32), length: i32) -> (i32, i32) {
     let (half_width, half_height) = (place.half_width + DOOR, place.half_height + DOOR);
     // The nearer of the two sides that the line crosses, as a length along the line in tenths.

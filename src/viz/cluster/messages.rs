@@ -1,9 +1,10 @@
-//! The messages in the picture of a cluster: what each looks like, and how they move.
+//! The animated messages of the cluster view.
 //!
-//! Square cards carry data, solid for new and dashed for old. Round marks are words: a question, or a tick. So nothing
-//! is told by colour alone. All marks of a look are one path, whose data are made anew with every frame, without Yew: a
-//! hundred messages that move cost no more than twenty elements do. With many messages at once the marks are small, and
-//! only a chosen one keeps its text.
+//! Square cards carry values, solid for new and dashed for stale; circles are requests and acknowledgements. Nothing
+//! relies on colour alone.
+//!
+//! All marks of one style share a path whose data is rewritten on every frame without Yew, so a hundred messages cost
+//! no more than twenty elements. With many messages the marks are small, and only the selected one keeps its text.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -23,7 +24,7 @@ use crate::viz::message_style::{Kind, kind_of, push_tenths, tenths};
 use crate::viz::playback::Playhead;
 use crate::viz::playback::trace_index::Film;
 
-/// The looks, as classes, in the order of painting.
+/// CSS classes of the mark styles, in paint order.
 const LOOKS: [&str; 9] = ["way", "way write", "word", "value old", "value", "lost", "crack", "held", "ring"];
 const WAY: usize = 0;
 const WAY_WRITE: usize = 1;
@@ -37,16 +38,16 @@ const RING: usize = 8;
 
 /// With more messages than this at once, marks are small.
 const TEXTS_MAX: usize = 6;
-/// A letter of a value, in tenths.
+/// Width of a character, in tenths.
 const LETTER: i32 = 72;
-/// From how far a mark can be clicked.
+/// Hit radius of a mark.
 const REACH: i32 = 14;
 
-/// What a message says in a picture.
+/// The style and text of a message's mark.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Sign {
     look: usize,
-    /// A value, `no`, a question mark or an exclamation mark; nothing for a tick.
+    /// A value, `no`, `?` or `!`; empty for a tick.
     text: String,
 }
 
@@ -55,7 +56,7 @@ impl Sign {
         let label = recording.label(message);
         let journey = recording.journey(message);
         let carried = label.split(' ').find(|word| word.contains('=')).map(str::to_owned);
-        // What a reader is told stands without its key.
+        // A read response has no key in its label.
         let read = match journey.to {
             Endpoint::Client(client) if label != "done" && !label.contains(':') => {
                 let asked =
@@ -75,25 +76,25 @@ impl Sign {
         }
     }
 
-    /// Half of its width, in tenths.
+    /// Returns half the width, in tenths.
     fn half_width(&self) -> i32 {
         if self.look == WORD { 95 } else { (self.text.chars().count() as i32 * LETTER + 100).max(220) / 2 }
     }
 }
 
-/// The marks of a picture at a time.
+/// The message marks at one time.
 struct Marks {
     film: Rc<Film>,
     kinds: &'static [Kind],
     layout: Layout,
-    /// By slot: the way of the message that it showed last, and what it says.
+    /// Per slot, the cached path and sign of the message last shown.
     known: Vec<Option<(Flight, Sign)>>,
-    /// The data of the paths.
+    /// SVG path data for each style.
     paths: [String; LOOKS.len()],
     texts: Vec<Text>,
 }
 
-/// A text on a mark.
+/// The text on a mark.
 #[derive(Clone, PartialEq)]
 struct Text {
     message: MessageId,
@@ -115,7 +116,7 @@ impl Marks {
         }
     }
 
-    /// Makes the marks of a moment. `is_still` puts all that move in the middle of their way.
+    /// Computes the marks at `at`. `is_still` (reduced motion) pins moving messages to the midpoint.
     fn draw(&mut self, at: Tick, is_still: bool, chosen: Option<MessageId>) {
         self.paths.iter_mut().for_each(String::clear);
         self.texts.clear();
@@ -183,7 +184,7 @@ impl Marks {
     }
 }
 
-/// Adds commands with a number each, in tenths.
+/// Appends path commands, each with one number in tenths.
 fn push(data: &mut String, commands: &[(char, i32)]) {
     for (command, number) in commands {
         data.push(*command);
@@ -201,7 +202,7 @@ fn circle(data: &mut String, (x, y): (i32, i32), radius: i32) {
     }
 }
 
-/// The marks as they are at a time.
+/// Renders the marks at `at` without animation.
 pub fn still_marks(film: &Rc<Film>, kinds: &'static [Kind], layout: &Layout, at: Tick) -> Html {
     let mut marks = Marks::new(film, kinds, layout);
     marks.draw(at, false, None);
@@ -215,7 +216,7 @@ pub fn still_marks(film: &Rc<Film>, kinds: &'static [Kind], layout: &Layout, at:
     html! { <g class="flying">{ for paths.map(path) }{ for marks.texts.iter().map(text) }</g> }
 }
 
-/// The marks that the playhead moves, in a layer of their own above the picture.
+/// Renders the animated marks in a layer above the cluster.
 pub fn moving_marks(cluster: &Cluster, layout: &Layout, playhead: &Playhead, desk: &Desk) -> Html {
     let Cluster { film, kinds, label, .. } = *cluster;
     let chosen = match desk.selected() {
@@ -224,7 +225,7 @@ pub fn moving_marks(cluster: &Cluster, layout: &Layout, playhead: &Playhead, des
     };
     let layer = NodeRef::default();
     let size = layout.size;
-    // What is drawn outlives renderings: none of them changes any of it.
+    // The layer's state persists across renders, which never touch its elements.
     let layers = playhead.keep(format!("marks {label}"), || RefCell::new(Layer::of(film, kinds, layout)));
     layers.borrow_mut().turn_to(film, kinds, layout);
     {
@@ -241,14 +242,14 @@ pub fn moving_marks(cluster: &Cluster, layout: &Layout, playhead: &Playhead, des
     }
 }
 
-/// The marks with the elements of the page that show them.
+/// The marks and the DOM elements that display them.
 struct Layer {
     marks: Marks,
     layer: Option<Element>,
     elements: Vec<Element>,
     /// Whether each path has data.
     is_drawn: [bool; LOOKS.len()],
-    /// What each text says, and how.
+    /// The message and class of each text element.
     shown: Vec<Option<(MessageId, &'static str)>>,
 }
 
@@ -259,11 +260,11 @@ impl Layer {
         Layer { marks, layer: None, elements: Vec::new(), is_drawn: [true; LOOKS.len()], shown }
     }
 
-    /// Shows another run or another layout from now on.
+    /// Switches to another run or layout.
     fn turn_to(&mut self, film: &Rc<Film>, kinds: &'static [Kind], layout: &Layout) {
         if !Rc::ptr_eq(&self.marks.film, film) || self.marks.layout != *layout {
             self.marks = Marks::new(film, kinds, layout);
-            // What stands there now is no message of this run.
+            // Invalidate the texts, which belong to the old run.
             self.shown.fill(Some((MessageId(u32::MAX), "")));
         }
     }
@@ -291,7 +292,7 @@ impl Layer {
     }
 }
 
-/// Puts a text on its mark, or takes it away.
+/// Updates or clears a text element.
 fn write(element: &Element, shown: &mut Option<(MessageId, &'static str)>, text: Option<&Text>) {
     if let Some(text) = text {
         set(element, "x", &tenths(text.place.0));
@@ -316,11 +317,11 @@ fn children(layer: &Element) -> Vec<Element> {
 }
 
 fn set(element: &Element, name: &str, value: &str) {
-    // Fails for names that no attribute can have, and these are ours.
+    // Fails only for an invalid attribute name.
     let _ = element.set_attribute(name, value);
 }
 
-/// The message whose mark is at a place of the picture, if there is one.
+/// Returns the message whose mark is at a position, if any.
 pub fn message_at(film: &Film, layout: &Layout, at: Tick, (x, y): (i32, i32)) -> Option<MessageId> {
     let glyphs = (0..film.n_slots()).filter_map(|slot| layout.glyph(film, slot, at, false));
     let distance = |glyph: &Glyph| {
@@ -346,7 +347,7 @@ mod tests {
         marks
     }
 
-    /// How many marks each look has, by its class.
+    /// Counts the marks of each class.
     fn count(marks: &Marks) -> Vec<(&'static str, usize)> {
         let counts = LOOKS.iter().zip(&marks.paths).map(|(class, data)| (*class, data.matches('M').count()));
         counts.filter(|(_, n)| *n > 0).collect()

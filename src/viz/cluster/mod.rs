@@ -1,8 +1,8 @@
-//! The picture of a cluster: replicas and clients, their links, and the messages on their way.
+//! The cluster view of replay mode: replicas, clients, links and messages in flight.
 //!
-//! Who is up and what is cut is drawn with each rendering; messages move between renderings, a fixed set of marks whose
-//! places are set with every frame ([`Film`] gives each message its slot). For a screen reader the picture is one image
-//! with a sentence; all that can be clicked in it can be chosen in [`desk`](super::desk).
+//! Nodes and links are drawn on each render. Messages are animated between renders on every frame, in the slots that
+//! [`TraceIndex`] assigns. For screen readers the view is one image with a description; everything clickable can also
+//! be selected in [`controls`].
 
 pub mod controls;
 pub mod edges;
@@ -37,26 +37,27 @@ use super::strings;
 use crate::platform::browser::IS_LIVE;
 use crate::ui::widgets::by_key;
 
-/// A cluster to draw.
+/// Inputs of the cluster view.
 pub struct Cluster<'a> {
     pub film: &'a Rc<Film>,
-    /// The kinds of the protocol's messages; others are drawn as stars.
+    /// Styles of the protocol's message types.
     pub kinds: &'static [Kind],
-    /// What each replica holds, in lines of a few characters.
+    /// Each replica's stored values, as short lines.
     pub holdings: &'a [Vec<String>],
     pub size: Size,
-    /// The operations that broke a promise, each with when that could first be seen.
+    /// The operations that violate a property, each with the time at which that became visible.
     pub wrong: &'a [(OpId, Tick)],
-    /// Where the replicas stand, if not all in one place.
+    /// The replicas' data centres, if there are several.
     pub sites: Option<Sites>,
-    /// Names the picture; each of a page's has a name of its own.
+    /// Accessible name, unique on the page.
     pub label: &'static str,
 }
 
-/// The cluster at the playhead, where things can be chosen by click.
+/// Renders the interactive cluster view at the playhead.
 pub fn cluster(cluster: &Cluster, playhead: &Playhead, desk: &Desk) -> Html {
     let layout = layout_of(cluster);
-    // Prerendered, the marks stand in the picture. In the browser they move above it, so that it is not painted anew.
+    // When prerendering, messages are part of the SVG. In the browser they are on a separate layer, so that the SVG is
+    // not repainted.
     let marks = match IS_LIVE {
         true => Html::default(),
         false => still_marks(cluster.film, cluster.kinds, &layout, playhead.at),
@@ -65,14 +66,14 @@ pub fn cluster(cluster: &Cluster, playhead: &Playhead, desk: &Desk) -> Html {
     animated(cluster, &layout, playhead, desk, picture)
 }
 
-/// A picture with the messages that move above it. What a click hits is chosen, and a line draws a cut.
+/// Adds the animated message layer and pointer handling to a drawing: a click selects, and a drag draws a partition.
 pub fn animated(cluster: &Cluster, layout: &Layout, playhead: &Playhead, desk: &Desk, picture: Html) -> Html {
     let stroke = playhead.keep(format!("stroke {}", cluster.label), Stroke::default);
     let onclick = {
         let (desk, stroke, layout) = (desk.clone(), stroke.clone(), layout.clone());
         let (film, playhead) = (cluster.film.clone(), playhead.clone());
         Callback::from(move |event: MouseEvent| {
-            // The end of a line is no click.
+            // Ignore the click that ends a drag.
             if stroke.is_line.take() {
                 return;
             }
@@ -94,18 +95,18 @@ pub fn animated(cluster: &Cluster, layout: &Layout, playhead: &Playhead, desk: &
     }
 }
 
-/// A line that is being drawn through the picture.
+/// A partition line that is being drawn.
 #[derive(Default)]
 struct Stroke {
     from: Cell<Option<(i32, i32)>>,
-    /// Whether it is longer than a click.
+    /// Whether the pointer has moved far enough to count as a drag.
     is_line: Cell<bool>,
 }
 
-/// The shortest line that counts, in units of the picture.
+/// Minimum length of a drag, in SVG units.
 const LINE_MIN: i32 = 20;
 
-/// While a cut is drawn, a line through the picture puts who is beyond it on side B.
+/// Handles the drag that draws a partition. Nodes beyond the line go to side B.
 fn drawing_cut(stroke: &Rc<Stroke>, layout: &Layout, desk: &Desk) -> Callback<PointerEvent> {
     let (stroke, layout, desk) = (stroke.clone(), layout.clone(), desk.clone());
     Callback::from(move |event: PointerEvent| {
@@ -125,7 +126,7 @@ fn drawing_cut(stroke: &Rc<Stroke>, layout: &Layout, desk: &Desk) -> Callback<Po
     })
 }
 
-/// Where in the picture, in its units, something points.
+/// Converts a pointer position to SVG units.
 fn place_of(event: &MouseEvent, size: Size) -> Option<(i32, i32)> {
     let target = event.target_dyn_into::<Element>()?;
     let picture = target.closest(".cluster").ok()??.first_element_child()?.get_bounding_client_rect();
@@ -136,19 +137,19 @@ fn place_of(event: &MouseEvent, size: Size) -> Option<(i32, i32)> {
     Some((x as i32, y as i32))
 }
 
-/// The cluster to look at.
+/// Renders the cluster view without interaction.
 pub fn still_cluster(cluster: &Cluster, at: Tick) -> Html {
     let layout = layout_of(cluster);
     let marks = still_marks(cluster.film, cluster.kinds, &layout, at);
     drawing(cluster, &layout, at, &Desk::default(), marks)
 }
 
-/// Where something that was chosen stands, in percent of the picture's width and height.
+/// Returns the selection's position, in percent of the view's width and height.
 pub fn place_of_chosen(cluster: &Cluster, chosen: Selected, at: Tick) -> (i32, i32) {
     place_in(&layout_of(cluster), cluster.film, chosen, at)
 }
 
-/// The same in any layout.
+/// Like [`selection_position`], for any layout.
 pub fn place_in(layout: &Layout, film: &Film, chosen: Selected, at: Tick) -> (i32, i32) {
     let middle = |endpoint| {
         let place = layout.place(endpoint);
@@ -172,7 +173,7 @@ pub fn place_in(layout: &Layout, film: &Film, chosen: Selected, at: Tick) -> (i3
 
 fn layout_of(cluster: &Cluster) -> Layout {
     let recording = cluster.film.recording();
-    // Whoever never says anything is left out, except for Ana and Ben.
+    // Omit clients that send no requests, except for Ana and Ben.
     let n_active = recording.operations().iter().map(|operation| operation.client + 1).max().unwrap_or_default();
     let n_clients = n_active.max(cluster.sites.map_or(2, |sites| sites.n)).min(recording.n_clients());
     match cluster.sites {
@@ -181,7 +182,7 @@ fn layout_of(cluster: &Cluster) -> Layout {
     }
 }
 
-/// What the picture says, for everybody.
+/// Renders the cluster's text description.
 pub fn summary(film: &Film, at: Tick) -> Html {
     let state = ClusterState::on(film, at);
     html! { <p class="summary">{ strings::summary(film, &state, at) }</p> }
@@ -203,7 +204,7 @@ fn drawing(cluster: &Cluster, layout: &Layout, at: Tick, desk: &Desk, marks: Htm
     }
 }
 
-/// The frame of a site, with its name.
+/// Renders a site's box and name.
 fn site((at, frame): (usize, &Frame)) -> Html {
     let Frame { x, y, width, height } = *frame;
     html! {
@@ -214,7 +215,7 @@ fn site((at, frame): (usize, &Frame)) -> Html {
     }
 }
 
-/// What of the picture a click hit.
+/// Returns the element that was clicked.
 fn picked(event: &MouseEvent) -> Option<Selected> {
     let hit = event.target_dyn_into::<Element>()?.closest("[data-pick]").ok()??;
     Selected::of_name(&hit.get_attribute("data-pick")?)

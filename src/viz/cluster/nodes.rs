@@ -1,7 +1,7 @@
-//! The servers and the people in the picture of a cluster.
+//! The server and client nodes of the cluster view.
 //!
-//! Where there is room, a server has its name on the left, what it holds on the right, and its troubles above; and a
-//! person has a speech bubble. In small pictures both are cards of a few lines.
+//! Given enough space, a server has its name on the left, its values on the right and its faults above, and a client is
+//! an avatar with a speech bubble. In small views both are cards of a few lines.
 
 use faultline_model::history::{Command, Operation, Outcome};
 use faultline_model::ids::Endpoint;
@@ -16,11 +16,11 @@ use super::state::{ClusterState, ReplicaState};
 use crate::viz::avatar::{Mood, face};
 use crate::viz::strings;
 
-/// The width of a letter on a card.
+/// Width of a character on a card.
 const LETTER: i32 = 7;
 const LINE: i32 = 15;
 
-/// The lines on replicas' cards that are older than what another one holds under the same key.
+/// Returns the lines on replicas' cards that are older than another replica's value for the same key.
 pub fn outdated(recording: &dyn Recording, holdings: &[Vec<String>], at: Tick) -> Vec<String> {
     let mut lines: Vec<&String> = holdings.iter().flatten().collect();
     lines.sort();
@@ -49,10 +49,10 @@ pub fn outdated(recording: &dyn Recording, holdings: &[Vec<String>], at: Tick) -
     old
 }
 
-/// How many of the last operations are looked at for the age of a value.
+/// How many recent operations are searched for a value's age.
 const WRITES_MAX: usize = 100;
 
-/// Whether a value, such as `x=1`, had been written over at a time, as far as clients had asked for it.
+/// Returns whether a client had requested a newer write than `line` (such as `x=1`) by `at`.
 pub fn is_overwritten(recording: &dyn Recording, line: &str, at: Tick) -> bool {
     let Some((key, value)) = line.split_once('=') else { return false };
     let operations = recording.operations().iter().rev().filter(|operation| operation.invoked <= at);
@@ -94,17 +94,17 @@ fn text_at(class: &'static str, x: i32, y: i32, text: String) -> Html {
     html! { <text key={y} {class} x={x.to_string()} y={y.to_string()}>{ text }</text> }
 }
 
-/// How many letters fit on a card.
+/// Returns how many characters fit on a card.
 fn n_letters(place: &Place) -> usize {
     ((2 * place.half_width - 8) / LETTER).max(2) as usize
 }
 
-/// What stands on a card: what a replica holds.
+/// CSS class of a stored value.
 const HELD: &str = "held";
-/// The width of a letter of a large value.
+/// Width of a character in a large value.
 const LARGE_LETTER: i32 = 11;
 
-/// A value on a card, around a point: newest ones are solid, older ones dashed.
+/// Renders a value card centred on a point: solid if it is the latest, dashed if stale.
 fn value((x, y): (i32, i32), text: &str, is_old: bool, is_large: bool, room: i32) -> Html {
     let (letter, padding, height, drop) = if is_large { (LARGE_LETTER, 18, 42, 7) } else { (LETTER, 8, 14, 4) };
     let text = fitting(text, "=", ((room - padding) / letter).max(2) as usize);
@@ -131,7 +131,7 @@ fn replica_card(place: &Place, replica: u8, cluster: &Cluster, old: &[String], s
         (false, _) => "card down",
     };
     let cross = format!("M{} {}L{width} {height}M{width} {}L{} {height}", -width, -height, -height, -width);
-    // Drawn by hand: the lines run a little beyond the corners.
+    // The edges overshoot the corners for a hand-drawn look.
     let edge = format!("M{} {height}H{}M{width} {}V{}", -width - 3, width + 3, -height - 3, height + 3);
     let is_roomy = width >= ROOMY;
     html! {
@@ -149,10 +149,10 @@ fn replica_card(place: &Place, replica: u8, cluster: &Cluster, old: &[String], s
     }
 }
 
-/// From this half width on there is room for a name beside what is held.
+/// Minimum half width that fits the name next to the values.
 const ROOMY: i32 = 55;
 
-/// The name on the left, what is held on the right, and above the card what else there is to say.
+/// Renders the name on the left, the values on the right and the status above.
 fn roomy(place: &Place, replica: u8, own: &ReplicaState, held: &[String], old: &[String]) -> Html {
     let (width, height) = (place.half_width, place.half_height);
     let role = own.term.map(|_| strings::LEADER.to_owned());
@@ -168,7 +168,7 @@ fn roomy(place: &Place, replica: u8, own: &ReplicaState, held: &[String], old: &
     }
     let room = 2 * width - 48;
     let middle = width - 6 - room / 2;
-    // A single value can be read from far away.
+    // Enlarge a single value so that it is legible from a distance.
     let is_large = matches!(lines.as_slice(), [text] if fitting(text, "=", 9).len() <= 9);
     let top = -(lines.len() as i32 - 1) * LINE / 2;
     let line = |(at, text): (i32, &String)| match text.contains('=') {
@@ -185,7 +185,7 @@ fn roomy(place: &Place, replica: u8, own: &ReplicaState, held: &[String], old: &
     }
 }
 
-/// All of it in lines, one below the other.
+/// Renders everything as stacked lines.
 fn compact(place: &Place, replica: u8, own: &ReplicaState, held: &[String], old: &[String]) -> Html {
     let n_lines = usize::try_from((2 * place.half_height - 8) / LINE - 1).unwrap_or_default();
     let (role, lines) = card_lines(own, held, n_lines);
@@ -200,7 +200,7 @@ fn compact(place: &Place, replica: u8, own: &ReplicaState, held: &[String], old:
     html! { <>{ name_line(Endpoint::Replica(replica), 0, top, &role) }<g>{ for (0..).zip(&lines).map(line) }</g></> }
 }
 
-/// Who it is: the name in stories, and the one in steps and links.
+/// Renders the display name and the endpoint id.
 fn name_line(endpoint: Endpoint, x: i32, y: i32, role: &str) -> Html {
     html! {
         <text class="name" x={x.to_string()} y={y.to_string()}>
@@ -209,14 +209,13 @@ fn name_line(endpoint: Endpoint, x: i32, y: i32, role: &str) -> Html {
     }
 }
 
-/// What stands on a card beside the name, and below it with its class: that the replica is down, or that it leads, its
-/// troubles and what it holds.
+/// Returns the text next to the name, and the lines below it with their classes: status, role, faults and values.
 fn card_lines(own: &ReplicaState, held: &[String], n_max: usize) -> (String, Vec<(&'static str, String)>) {
     let (mut beside_name, mut lines) = (String::new(), Vec::new());
     match own.is_up {
         false => lines.push(("down-word", strings::DOWN.to_owned())),
         true => {
-            // A card has room for the figure; the title has the whole sentence.
+            // The card fits only the number; the tooltip has the full text.
             let short = |trouble: String| trouble.strip_prefix("clock ").map_or_else(|| trouble.clone(), str::to_owned);
             let troubles = strings::troubles(own).into_iter().map(short);
             let troubles = strings::list(troubles);
@@ -239,7 +238,7 @@ fn card_lines(own: &ReplicaState, held: &[String], n_max: usize) -> (String, Vec
     (beside_name, lines)
 }
 
-/// The room that a face takes on a client's card.
+/// Width of the face on a client's card.
 const FACE: i32 = 30;
 
 fn client_card(place: &Place, client: u8, cluster: &Cluster, state: &ClusterState, at: Tick) -> Html {
@@ -284,7 +283,7 @@ fn client_card(place: &Place, client: u8, cluster: &Cluster, state: &ClusterStat
             </>
         };
     }
-    // A narrow card has no room for a face.
+    // A narrow card has no space for a face.
     let x = if place.half_width >= 50 { FACE / 2 } else { 0 };
     let middle = Place { half_width: place.half_width - x, ..*place };
     let transform = format!("translate({} 1) scale(.36)", x - place.half_width);
@@ -299,8 +298,8 @@ fn client_card(place: &Place, client: u8, cluster: &Cluster, state: &ClusterStat
     }
 }
 
-/// The newest write of a client to a key, as `x=2`, if it was confirmed and no server has it any more. What she has
-/// replaced herself is not missed.
+/// Returns a client's latest write to a key, as `x=2`, if it was acknowledged and no running server has it. Writes that
+/// the client has overwritten do not count.
 fn lost_write(client: u8, cluster: &Cluster, state: &ClusterState, at: Tick) -> Option<String> {
     let operations = cluster.film.recording().operations();
     let wrong = cluster.wrong.iter().filter(|(_, seen)| *seen <= at);
@@ -309,7 +308,7 @@ fn lost_write(client: u8, cluster: &Cluster, state: &ClusterState, at: Tick) -> 
         let later = operations.iter().filter(|operation| operation.id > by_now.id && operation.invoked <= at);
         later.filter(|later| later.action.is_write()).any(|later| (later.client, &later.key) == (client, &by_now.key))
     };
-    // Who was refused was wronged, too, but knows that nothing was saved.
+    // A refused write is a violation too, but its client knows that nothing was stored.
     let missed = own.filter(|operation| operation.outcome.is_answer() && !is_replaced(operation));
     let mut written = missed.filter_map(|operation| match &operation.action {
         Command::Write(value) => Some(format!("{}={value}", operation.key)),
@@ -320,7 +319,7 @@ fn lost_write(client: u8, cluster: &Cluster, state: &ClusterState, at: Tick) -> 
     written.rfind(|written| !is_held(written))
 }
 
-/// The outline around what is said, and what points at who says it.
+/// Returns the paths of a speech bubble and its tail.
 fn bubble(utterance: &str) -> (String, String) {
     if utterance.is_empty() {
         return Default::default();
@@ -329,7 +328,7 @@ fn bubble(utterance: &str) -> (String, String) {
     (format!("M{} -72h{}v28h-{}z", -half, 2 * half, 2 * half), "M-7 -44.6L0 -35L7 -44.6".to_owned())
 }
 
-/// What a client says: what it asks for, then what came of it.
+/// Returns a client's speech bubble text: its request, and then the result.
 pub fn speech(operation: &Operation, is_answered: bool) -> String {
     let Operation { action, key, outcome, .. } = operation;
     if !is_answered {
@@ -353,7 +352,7 @@ pub fn speech(operation: &Operation, is_answered: bool) -> String {
     }
 }
 
-/// What a client says in at most so many characters: without the key, then without the verb. The value counts most.
+/// Shortens speech to `n_max` characters by dropping the key, then the verb. The value matters most.
 pub fn briefly(utterance: &str, n_max: usize) -> String {
     let (verb, rest) = utterance.split_once(' ').unwrap_or(("", utterance));
     let value = rest.split_once('=').map_or(rest, |(_, value)| value);
@@ -366,14 +365,14 @@ pub fn briefly(utterance: &str, n_max: usize) -> String {
     fitting.unwrap_or_else(|| shorten(&shorter[1], n_max))
 }
 
-/// A text of at most so many characters: without what stands before the mark, if that helps.
+/// Shortens text to `n_max` characters, first dropping everything up to `mark`.
 pub fn fitting(text: &str, mark: &str, n_max: usize) -> String {
     let is_long = text.chars().count() > n_max;
     let rest = text.split_once(mark).filter(|_| is_long).map(|(_, rest)| rest);
     shorten(rest.unwrap_or(text), n_max)
 }
 
-/// A text of at most so many characters.
+/// Truncates text to `n_max` characters, with an ellipsis.
 pub fn shorten(text: &str, n_max: usize) -> String {
     match text.chars().count() > n_max {
         true => text.chars().take(n_max.saturating_sub(1)).chain(['…']).collect(),

@@ -1,5 +1,6 @@
-//! How a cluster stands at a time: who is up, which links are cut or held. Read off the steps of a run; no protocol
-//! can change any of it. Who leads is what the replicas say themselves.
+//! The fault state of a cluster at one time: which replicas are up, and which links are partitioned or hold messages.
+//!
+//! It is derived from the run's steps, and no protocol can change it. Leadership is as reported by the replicas.
 
 use faultline_model::ids::{Endpoint, MessageId, OpId};
 use faultline_model::leadership::{Reign, reigns};
@@ -10,49 +11,49 @@ use faultline_model::trace::{EventKind, Recording};
 
 use crate::viz::playback::trace_index::Film;
 
-/// A replica: what steps have made of it, and whether it leads.
+/// A replica's faults and leadership.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ReplicaState {
     pub is_up: bool,
-    /// How much longer every message to it takes.
+    /// Extra delay of every message to this replica.
     pub slow: Tick,
-    /// By how many microseconds its clock is off.
+    /// Clock skew in microseconds.
     pub skew_us: i64,
-    /// The term in which it leads.
+    /// The term in which it is leader, if it is.
     pub term: Option<u16>,
 }
 
-/// What is out of order for a while.
+/// A fault that lasts for an interval.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Trouble {
     /// A replica is down.
     Down(u8),
     /// A replica is slow.
     Slow(u8),
-    /// Some links are cut.
+    /// Some links are partitioned.
     Cut,
-    /// Something is held back.
+    /// Some messages are held.
     Held,
 }
 
-/// A trouble with its time.
+/// A fault and the interval in which it is active.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Span {
     pub trouble: Trouble,
     pub from: Tick,
-    /// None if it lasts to the end of the run.
+    /// `None` if it lasts until the end of the run.
     pub to: Option<Tick>,
 }
 
-/// Directed links: a bit for each receiver, by sender.
+/// A set of directed links: one bit per receiver, indexed by sender.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct LinkSet([u64; Endpoint::COUNT]);
 
-/// A cluster at a time.
+/// The state of a cluster at one time.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ClusterState {
     pub replicas: Vec<ReplicaState>,
-    /// The newest operation of each client.
+    /// Each client's latest operation.
     pub clients: Vec<Option<OpId>>,
     cut: LinkSet,
     held: LinkSet,
@@ -70,7 +71,7 @@ impl LinkSet {
         each(links, &mut |from, to| self.0[from.index()] |= 1 << to.index());
     }
 
-    /// Takes links away; all of them where none are named.
+    /// Removes the given links, or all links for `None`.
     fn remove(&mut self, links: Option<&Links>) {
         match links {
             None => *self = LinkSet::NONE,
@@ -80,7 +81,7 @@ impl LinkSet {
 }
 
 impl ClusterState {
-    /// The cluster after all that happened up to and including a time.
+    /// Returns the state after all events up to and including `at`.
     pub fn at(recording: &dyn Recording, at: Tick) -> ClusterState {
         let events = recording.events().iter().take_while(|event| event.at <= at);
         let steps = events.filter_map(|event| match event.what {
@@ -90,7 +91,7 @@ impl ClusterState {
         ClusterState::after(recording, at, steps, &reigns(recording))
     }
 
-    /// The same, without looking at any event but steps.
+    /// Like [`Self::at`], but uses the index to visit only the steps.
     pub fn on(film: &Film, at: Tick) -> ClusterState {
         ClusterState::after(film.recording(), at, film.steps_until(at).map(|(_, step)| step), film.reigns())
     }
@@ -121,7 +122,7 @@ impl ClusterState {
         state
     }
 
-    /// The cluster before the first step.
+    /// Returns the state before the first step.
     fn sound(recording: &dyn Recording) -> ClusterState {
         let up = ReplicaState { is_up: true, slow: Tick::ZERO, skew_us: 0, term: None };
         ClusterState {
@@ -133,7 +134,7 @@ impl ClusterState {
         }
     }
 
-    /// All troubles of a run, by their beginning.
+    /// Returns all fault intervals of a run, sorted by start.
     pub fn spans(film: &Film) -> Vec<Span> {
         let mut state = ClusterState::sound(film.recording());
         let mut spans: Vec<Span> = Vec::new();
@@ -180,7 +181,7 @@ impl ClusterState {
             Action::Release(Some(Wait::Message(message))) => self.held_alone.retain(|held| held != message),
             Action::Release(Some(Wait::Links(links))) => {
                 self.held.remove(Some(links));
-                // Who is held one by one is let go with the link.
+                // Releasing a link also releases the messages held individually on it.
                 each(links, &mut |from, to| {
                     self.held_alone.retain(|held| {
                         recording.journeys().get(held.0 as usize).is_none_or(|it| (it.from, it.to) != (from, to))
@@ -197,32 +198,32 @@ impl ClusterState {
         }
     }
 
-    /// Who leads, each with its term.
+    /// Returns each leader with its term.
     pub fn leaders(&self) -> impl Iterator<Item = (u8, u16)> {
         (0..).zip(&self.replicas).filter_map(|(replica, state)| Some((replica, state.term?)))
     }
 
-    /// Whether messages in this direction are lost.
+    /// Returns whether this directed link is partitioned.
     pub fn is_cut(&self, from: Endpoint, to: Endpoint) -> bool {
         self.cut.has(from, to)
     }
 
-    /// Whether messages in this direction wait at the door.
+    /// Returns whether messages on this directed link are held.
     pub fn is_held(&self, from: Endpoint, to: Endpoint) -> bool {
         self.held.has(from, to)
     }
 
-    /// Whether this message waits by itself, or will.
+    /// Returns whether this message is held individually, now or on arrival.
     pub fn is_held_alone(&self, message: MessageId) -> bool {
         self.held_alone.contains(&message)
     }
 
-    /// Whether any link is cut.
+    /// Returns whether any link is partitioned.
     pub fn has_cut(&self) -> bool {
         self.cut != LinkSet::NONE
     }
 
-    /// Whether anything is held back.
+    /// Returns whether any link or message is held.
     pub fn has_hold(&self) -> bool {
         self.held != LinkSet::NONE || !self.held_alone.is_empty()
     }
@@ -237,7 +238,7 @@ mod tests {
         text.parse().expect("an endpoint")
     }
 
-    /// The cut and held links among these ends after all steps, such as `r0>r1`.
+    /// Checks the partitioned and held links after all steps, written as `r0>r1`.
     fn check(steps: &str, cut: &str, held: &str) {
         let film = ByHand::new(3, 1, steps).film();
         let state = ClusterState::on(&film, film.end());

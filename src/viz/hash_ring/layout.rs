@@ -1,23 +1,23 @@
-//! Where the parts of a ring of hashes stand: pure geometry, no Yew.
+//! Layout of a consistent-hashing ring. Pure geometry.
 //!
-//! A place on the ring is a hash, a fraction of the whole turn: 0 is at the top and it grows clockwise. A *lap* is one
-//! state of the ring: arcs that make up the whole turn, each with the node that owns it. Two laps are drawn inside one
-//! another, the earlier one within, and between them what changes hands.
+//! A position is a hash, read as a fraction of a turn clockwise from the top. A *lap* is one state of the ring: arcs
+//! that cover the whole turn, each with its owner. The earlier lap is drawn inside the later one, with the ranges that
+//! change owner between them.
 //!
-//! However many arcs there are, the number of paths is bounded: one for each way in which a node can look.
+//! The number of paths is bounded however many arcs there are: one per node style.
 
 use faultline_model::placement::ring::{Arc, Handover};
 
-/// The edge of the picture, a square, in units of the drawing.
+/// Side length of the square drawing, in SVG units.
 pub const EDGE: i32 = 420;
-/// In how many ways nodes look: eight colours in each of three patterns.
+/// Number of node styles: eight colours in each of three patterns.
 pub const N_LOOKS: usize = 24;
-/// Laps of more arcs have no ticks: they would touch.
+/// Laps with more arcs have no token ticks, because they would overlap.
 const TICKS_MAX: usize = 256;
-/// An arc is labelled if it is at least this part of the ring: 1 in so many.
+/// An arc is labelled if it covers at least 1/`LABEL_PART` of the ring.
 const LABEL_PART: u64 = 44;
 
-/// How far from the middle the parts stand: the middle of the line that draws them.
+/// Radii of the layers, measured to the middle of each stroke.
 const AFTER: f64 = 170.0;
 const BEFORE: f64 = 134.0;
 const MOVED: f64 = 151.0;
@@ -25,19 +25,19 @@ const LABEL: f64 = 195.0;
 const KEYS: f64 = 114.0;
 const WALK: f64 = 106.0;
 
-/// How a node looks, from its number: 0 to [`N_LOOKS`].
+/// Returns a node's style index, below [`N_STYLES`].
 pub fn look(node: u16) -> usize {
     usize::from(node) % N_LOOKS
 }
 
-/// All arcs of one look as the data of one path.
+/// All arcs of one style, as one path.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Band {
     pub look: usize,
     pub path: String,
 }
 
-/// A node's name beside one of its arcs.
+/// A node's label next to one of its arcs.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Label {
     pub node: u16,
@@ -45,26 +45,26 @@ pub struct Label {
     pub y: String,
 }
 
-/// A key on the ring, and the way clockwise to the token that it belongs to.
+/// A key on the ring, with its clockwise path to the owning token.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct KeyVm {
-    /// Its place in the list that was given.
+    /// Index in the input list.
     pub at: usize,
     pub x: String,
     pub y: String,
     pub is_moved: bool,
-    /// From the key to the token of its owner afterwards.
+    /// Path from the key to its new owner's token.
     pub walk: String,
 }
 
-/// A ring, before and after.
+/// The layout of a ring before and after a change.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RingVm {
     pub before: Vec<Band>,
     pub after: Vec<Band>,
-    /// The arcs whose owner is another afterwards, as one path.
+    /// The arcs that change owner, as one path.
     pub moved: String,
-    /// The tokens of both laps, as one path; empty where there are too many.
+    /// The tokens of both laps as one path; empty if there are too many.
     pub ticks: String,
     pub labels: Vec<Label>,
     pub keys: Vec<KeyVm>,
@@ -74,11 +74,11 @@ pub struct RingVm {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Dot {
     pub hash: u64,
-    /// Whether its owner afterwards is another.
+    /// Whether the key changes owner.
     pub is_moved: bool,
 }
 
-/// A part of the ring.
+/// A range of the ring and its owner.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Part {
     from: u64,
@@ -86,7 +86,7 @@ struct Part {
     owner: u16,
 }
 
-/// Lays a ring out; both laps have an arc at least.
+/// Lays out a ring. Each lap must have at least one arc.
 pub fn ring(before: &[Arc], after: &[Arc], handovers: &[Handover], keys: &[Dot]) -> RingVm {
     let parts = |lap: &[Arc]| merged(lap.iter().map(|arc| Part { from: arc.start, to: arc.end, owner: arc.node }));
     let (parts_before, parts_after) = (parts(before), parts(after));
@@ -104,9 +104,9 @@ pub fn ring(before: &[Arc], after: &[Arc], handovers: &[Handover], keys: &[Dot])
     }
 }
 
-/// The arc of a place.
+/// Returns the arc that contains a position.
 fn arc_of(lap: &[Arc], place: u64) -> Option<&Arc> {
-    // Distances clockwise from the arc's start, less one: the whole turn fits, too.
+    // Subtracting one from the clockwise distances lets a whole turn fit in a `u64`.
     let is_within = |arc: &&Arc| {
         let offset = place.wrapping_sub(arc.start).wrapping_sub(1);
         offset <= arc.end.wrapping_sub(arc.start).wrapping_sub(1)
@@ -114,7 +114,7 @@ fn arc_of(lap: &[Arc], place: u64) -> Option<&Arc> {
     lap.iter().find(is_within)
 }
 
-/// Neighbours of one owner are one part.
+/// Merges adjacent segments with the same owner.
 fn merged(parts: impl Iterator<Item = Part>) -> Vec<Part> {
     let mut merged: Vec<Part> = Vec::new();
     for part in parts {
@@ -126,7 +126,7 @@ fn merged(parts: impl Iterator<Item = Part>) -> Vec<Part> {
     merged
 }
 
-/// One path for each look that occurs.
+/// Returns one path for each style in use.
 fn bands(parts: &[Part], radius: f64) -> Vec<Band> {
     let mut paths = vec![String::new(); N_LOOKS];
     for part in parts {
@@ -136,7 +136,7 @@ fn bands(parts: &[Part], radius: f64) -> Vec<Band> {
     bands.filter(|band| !band.path.is_empty()).collect()
 }
 
-/// Where arcs end: at the tokens.
+/// Returns a tick mark for each token.
 fn ticks(before: &[Arc], after: &[Arc]) -> String {
     if before.len().max(after.len()) > TICKS_MAX {
         return String::new();
@@ -151,7 +151,7 @@ fn ticks(before: &[Arc], after: &[Arc]) -> String {
     path
 }
 
-/// The names of the largest parts, in the middle of each.
+/// Places a label at the middle of each large segment.
 fn labels(parts: &[Part]) -> Vec<Label> {
     let length = |part: &Part| part.to.wrapping_sub(part.from).wrapping_sub(1);
     let large = parts.iter().filter(|part| length(part) >= u64::MAX / LABEL_PART);
@@ -175,7 +175,7 @@ fn key_vm(at: usize, key: Dot, after: &[Arc]) -> KeyVm {
     KeyVm { at, x, y, is_moved: key.is_moved, walk }
 }
 
-/// Appends an arc, in two pieces: one of a whole turn would end where it begins, and be nothing.
+/// Appends an arc in two halves, because a single SVG arc of a whole turn would not be drawn.
 fn curve(path: &mut String, part: Part, radius: f64) {
     let length = part.to.wrapping_sub(part.from).wrapping_sub(1);
     let middle = part.from.wrapping_add(length / 2).wrapping_add(1);
@@ -188,20 +188,21 @@ fn curve(path: &mut String, part: Part, radius: f64) {
     }
 }
 
-/// A place at a distance from the middle, as coordinates.
+/// Returns the coordinates of a position at the given radius.
 fn point(place: u64, radius: f64) -> (String, String) {
     let (sine, cosine) = sine_and_cosine(place);
     let middle = f64::from(EDGE) / 2.0;
     (units(middle + sine * radius), units(middle - cosine * radius))
 }
 
-/// A length with a decimal.
+/// Formats a length to one decimal place.
 fn units(length: f64) -> String {
     let tenths = (length * 10.0 + 0.5) as i32;
     format!("{}.{}", tenths / 10, tenths % 10)
 }
 
-/// Of the angle at a place: the same in every bit natively and in the browser, as the platform's own need not be.
+/// Returns the sine and cosine of a position's angle. Unlike the platform's functions, the result is bit-identical
+/// natively and in wasm.
 fn sine_and_cosine(place: u64) -> (f64, f64) {
     const QUARTER: f64 = std::f64::consts::FRAC_PI_2;
     let within = ((place << 2) >> 11) as f64 / (1_u64 << 53) as f64 * QUARTER;
@@ -214,7 +215,7 @@ fn sine_and_cosine(place: u64) -> (f64, f64) {
     }
 }
 
-/// The first terms of the series; the error is below 10⁻⁷ up to a quarter of a turn.
+/// Approximates the sine by its Taylor series. The error is below 10⁻⁷ up to a quarter turn.
 fn sine(x: f64) -> f64 {
     let square = x * x;
     let terms = [110.0, 72.0, 42.0, 20.0, 6.0];

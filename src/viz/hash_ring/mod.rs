@@ -1,6 +1,6 @@
-//! A ring of hashes, drawn: who owns which arc before and after a change, what moves, and some keys on their way.
+//! Renders a consistent-hashing ring: arc ownership before and after a change, the ranges that move, and sample keys.
 //!
-//! Nodes are told by the letter beside their arcs, by the pattern of the arcs, and by their colour.
+//! Nodes are distinguished by letter, pattern and colour.
 
 pub mod layout;
 
@@ -9,21 +9,21 @@ use yew::prelude::*;
 
 use super::hash_ring::layout::{Band, EDGE, KeyVm, Label, RingVm};
 
-/// What a ring says beside what it shows.
+/// A ring's layout with its labels and selection.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Ring<'a> {
     pub vm: &'a RingVm,
-    /// The picture in a sentence.
+    /// The text alternative.
     pub label: String,
-    /// What stands in its middle: a figure, and lines below it.
+    /// Text in the centre: a number, and lines below it.
     pub middle: &'a [String],
-    /// The names of the keys, in the order in which they were laid out.
+    /// The keys' names, in the order given to the layout.
     pub keys: &'a [String],
-    /// Which of the keys is told of.
+    /// Index of the selected key.
     pub selected: Option<usize>,
 }
 
-/// The picture; `on_select` hears which key was clicked.
+/// Renders the ring. `on_select` receives the index of a clicked key.
 pub fn ring(ring: &Ring, on_select: Option<&Callback<usize>>) -> Html {
     let vm = ring.vm;
     let band = |(at, band): (usize, &Band)| {

@@ -1,4 +1,4 @@
-//! What moves the playhead: the browser's frames while it plays, and the timers that tell the page of it.
+//! The animation-frame loop and timers that drive the playhead.
 
 use std::any::Any;
 use std::cell::{Cell, RefCell};
@@ -14,51 +14,51 @@ use super::speed::own_speed;
 use crate::platform::browser::{self, IS_LIVE};
 use crate::viz::playback::trace_index::Film;
 
-/// The shortest and the longest pause between two renderings while playing, in milliseconds.
+/// Minimum and maximum interval between renders during playback, in milliseconds.
 const REDRAW_MS: (f64, f64) = (100.0, 600.0);
-/// How many times as long as its frame a pause lasts: a slow page is rendered less often.
+/// The interval between renders as a multiple of the frame time, so that slow pages render less often.
 const REDRAW_SHARE: f64 = 10.0;
-/// The longest time between two frames that counts, in milliseconds: a hidden page does not run ahead.
+/// Cap on the time between two frames, in milliseconds, so that playback does not jump after the page was hidden.
 const FRAME_MS_MAX: f64 = 100.0;
-/// How long an event is shown where nothing glides, in milliseconds.
+/// How long each event is shown under reduced motion, in milliseconds.
 const STILL_MS: f64 = 500.0;
-/// How long the page has to be drawn, with what is late, before anybody asks where things stand in it, in milliseconds:
-/// asking earlier would have it laid out on the spot, and once more for the frame.
+/// Delay before measuring layout, in milliseconds, which covers deferred views. Measuring earlier would force an extra
+/// layout.
 const LOOK_MS: u32 = 60;
-/// How long the playhead rests before the caller hears of it, in milliseconds.
+/// How long the playhead must rest before `on_rest` is called, in milliseconds.
 const REST_MS: u32 = 300;
-/// How long until a run that was asked for is there, in milliseconds.
+/// Time allowed for a requested run to arrive, in milliseconds.
 const SOON_MS: u32 = 60;
 
-/// What the browser calls with the time of a frame.
+/// The `requestAnimationFrame` callback.
 type OnFrame = Closure<dyn FnMut(f64)>;
 
-/// Something that outlives a rendering, by its name, and whether the present rendering uses it.
+/// A cache entry: its name, its value, and whether the current render uses it.
 type Kept = (String, Rc<dyn Any>, bool);
 
-/// A part of a run, which plays by itself.
+/// A segment of a run to play automatically.
 #[derive(Debug, Clone, Copy)]
 pub struct Part {
-    /// Where it begins; none for where the playhead stands, or for the beginning if that is the end.
+    /// The start; `None` for the playhead, or for zero if the playhead is at the end.
     pub from: Option<Tick>,
-    /// Where it ends; none for the end of the run.
+    /// The end; `None` for the end of the run.
     pub until: Option<Tick>,
-    /// How long it lasts on the page, in milliseconds; none for the run's own speed.
+    /// Wall-clock duration in milliseconds; `None` for the run's default speed.
     pub lasts_ms: Option<u64>,
 }
 
-/// What moves with the playhead: takes its place, and whether nothing may glide.
+/// An animation callback. It receives the time, and whether motion is reduced.
 pub type Mover = Box<dyn Fn(Tick, bool)>;
 
-/// What lives as long as the component that owns the playhead.
+/// Playback state that persists across renders.
 #[derive(Default)]
 pub struct Clock {
     pub at: Cell<Tick>,
-    /// The place that the caller gave or heard of last.
+    /// The position last given by or reported to the caller.
     agreed: Cell<Option<Tick>>,
     pub is_playing: Cell<bool>,
     is_still: Cell<bool>,
-    /// Microseconds of the run in a second, if chosen.
+    /// The speed that the user chose, in simulated microseconds per second.
     pub speed: Cell<Option<u64>>,
     films: RefCell<Vec<Rc<Film>>>,
     pub movers: RefCell<Vec<Mover>>,
@@ -66,29 +66,29 @@ pub struct Clock {
     look: RefCell<Option<Timeout>>,
     kept: RefCell<Vec<Kept>>,
     pub update: RefCell<Option<UseForceUpdateHandle>>,
-    /// What of the next run is to be played.
+    /// The segment to play on the next render.
     asked: Cell<Option<Part>>,
-    /// Where the part that plays ends, and how many microseconds of it pass in a second.
+    /// The end and speed of the segment being played.
     part: Cell<Option<(Tick, u64)>>,
     on_rest: RefCell<Callback<Tick>>,
     rest: RefCell<Option<Timeout>>,
     frame: Cell<Option<i32>>,
     on_frame: RefCell<Option<OnFrame>>,
-    /// When the last frame and the last rendering were.
+    /// Times of the last frame and the last render.
     framed_ms: Cell<f64>,
     drawn_ms: Cell<f64>,
-    /// Whether the last frame was followed by a rendering, and how long it is until the next one.
+    /// Whether the last frame triggered a render, and the interval until the next one.
     is_drawn: Cell<bool>,
     pause_ms: Cell<f64>,
-    /// The place of the last rendering.
+    /// The position at the last render.
     drawn_at: Cell<Tick>,
-    /// What of the time that passed has not moved the playhead yet: microseconds of the run, or milliseconds.
+    /// Elapsed time that has not moved the playhead yet, in simulated microseconds or wall-clock milliseconds.
     rest_us: Cell<f64>,
     still_ms: Cell<f64>,
 }
 
 impl Clock {
-    /// One that stands.
+    /// Creates a paused clock for tests.
     #[cfg(test)]
     pub fn standing(films: &[Rc<Film>], at: Tick) -> Clock {
         let clock = Clock::default();
@@ -97,13 +97,13 @@ impl Clock {
         clock
     }
 
-    /// Takes what the new rendering of its component is about. Where `at` changes, the playhead goes there.
+    /// Updates the clock for a new render, and seeks if `at` has changed.
     pub fn begin_rendering(self: &Rc<Self>, films: &[Rc<Film>], at: Tick, on_rest: &Callback<Tick>) {
         *self.films.borrow_mut() = films.to_vec();
         self.on_rest.borrow_mut().clone_from(on_rest);
         self.movers.borrow_mut().clear();
         self.lookers.borrow_mut().clear();
-        // What the last rendering did not use is dropped, and what it used has to be used again.
+        // Evict the entries that the last render did not use.
         self.kept.borrow_mut().retain_mut(|(_, _, is_used)| std::mem::take(is_used));
         if self.agreed.replace(Some(at)) != Some(at) {
             self.is_playing.set(false);
@@ -116,7 +116,7 @@ impl Clock {
         }
     }
 
-    /// Plays a part of the run; where motion is unwelcome it only shows how it ends.
+    /// Plays a segment, or jumps to its end under reduced motion.
     pub fn begin_part(self: &Rc<Self>, Part { from, until, lasts_ms }: Part) {
         self.pause();
         let (at, end) = (self.at.get(), self.end());
@@ -126,14 +126,14 @@ impl Clock {
         if from < ends && !browser::wants_no_motion() {
             self.at.set(from);
             let pace = lasts_ms.map_or_else(|| own_speed(end), |ms| (ends.0 - from.0) * 1_000 / ms.max(1));
-            // A longer run may be on its way.
+            // A longer run may arrive later.
             self.part.set(Some((until.unwrap_or(Tick(u64::MAX)), pace.max(1))));
             self.play();
         }
         self.drawn_at.set(self.at.get());
     }
 
-    /// See [`super::Playhead::ask_for_part`].
+    /// See [`super::Playhead::request_segment`].
     pub fn ask_for_part(&self, part: Part) {
         if IS_LIVE {
             self.asked.set(Some(part));
@@ -141,7 +141,7 @@ impl Clock {
         }
     }
 
-    /// See [`super::Playhead::keep`].
+    /// See [`super::Playhead::cached`].
     pub fn keep<T: 'static>(&self, name: String, make: impl FnOnce() -> T) -> Rc<T> {
         let mut kept = self.kept.borrow_mut();
         if let Some((_, thing, is_used)) = kept.iter_mut().find(|(other, _, _)| *other == name)
@@ -155,8 +155,8 @@ impl Clock {
         thing
     }
 
-    /// Plays the run from its start a moment later, when whoever asked for another run has got it. Nothing plays by
-    /// itself where motion is unwelcome.
+    /// Replays from the start after a short delay, by which a requested run has arrived. Does nothing under reduced
+    /// motion.
     pub fn replay_soon(self: &Rc<Self>) {
         let clock = Rc::downgrade(self);
         let replay = move || {
@@ -178,7 +178,7 @@ impl Clock {
         self.speed.get().unwrap_or_else(|| own_speed(self.end()))
     }
 
-    /// How many microseconds pass in a second while it plays.
+    /// Returns the playback speed in simulated microseconds per second.
     fn pace(&self) -> u64 {
         let of_part = self.part.get().map(|(_, pace)| pace);
         self.speed.get().or(of_part).unwrap_or_else(|| self.speed())
@@ -192,7 +192,7 @@ impl Clock {
         self.films.borrow().iter().filter_map(|film| film.stop_before(at)).max()
     }
 
-    /// Whether something happened after the one time and until the other.
+    /// Returns whether an event lies in `(after, until]`.
     fn has_stop_between(&self, after: Tick, until: Tick) -> bool {
         self.stop_after(after).is_some_and(|stop| stop <= until)
     }
@@ -234,7 +234,7 @@ impl Clock {
         self.end_frames();
     }
 
-    /// Tells the caller where the playhead rests, unless it moves on soon.
+    /// Reports the position to the caller, unless the playhead moves again soon.
     pub fn settle(&self) {
         let (at, on_rest) = (self.at.get(), self.on_rest.borrow().clone());
         if !IS_LIVE || self.agreed.get() == Some(at) {
@@ -247,7 +247,7 @@ impl Clock {
         if let Some(frame) = self.frame.take()
             && let Some(window) = web_sys::window()
         {
-            // Fails for no number of a frame.
+            // Cannot fail for a valid frame id.
             let _ = window.cancel_animation_frame(frame);
         }
         *self.rest.borrow_mut() = None;
@@ -262,7 +262,7 @@ impl Clock {
         self.is_still.set(browser::wants_no_motion());
         self.framed_ms.set(f64::NAN);
         self.rest_us.set(0.0);
-        // The first event without a wait.
+        // Show the first event without delay.
         self.still_ms.set(STILL_MS);
         if self.on_frame.borrow().is_none() {
             let clock = Rc::downgrade(self);
@@ -300,7 +300,7 @@ impl Clock {
             return self.settle();
         }
         self.ask_for_frame();
-        // The frame after a rendering is late by what the rendering took.
+        // The frame after a render is late by the render's duration.
         if self.is_drawn.take() {
             self.pause_ms.set((passed_ms * REDRAW_SHARE).clamp(REDRAW_MS.0, REDRAW_MS.1));
         }
@@ -312,7 +312,7 @@ impl Clock {
         }
     }
 
-    /// Where the playhead is after so many milliseconds more.
+    /// Returns the position after `passed_ms` more milliseconds.
     fn next(&self, at: Tick, passed_ms: f64) -> Tick {
         let us = self.rest_us.get() + passed_ms * self.pace() as f64 / 1_000.0;
         let whole = us as u64;
@@ -320,7 +320,7 @@ impl Clock {
         at + Tick(whole)
     }
 
-    /// The same where nothing glides: from event to event.
+    /// Like [`Self::next`] under reduced motion, which jumps from event to event.
     fn next_still(&self, at: Tick, passed_ms: f64) -> Tick {
         let waited_ms = self.still_ms.get() + passed_ms;
         if waited_ms < STILL_MS {
@@ -328,7 +328,7 @@ impl Clock {
             return at;
         }
         self.still_ms.set(0.0);
-        // At the run's own speed no event is left out; only who wants it faster sees fewer.
+        // The default speed shows every event; only faster speeds skip some.
         let ahead = if self.speed() > own_speed(self.end()) { self.speed() * STILL_MS as u64 / 1_000 } else { 0 };
         let reached = self.stop_before(at + Tick(ahead + 1)).filter(|stop| *stop > at);
         reached.or_else(|| self.stop_after(at)).unwrap_or(self.end())

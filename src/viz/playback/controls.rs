@@ -1,4 +1,4 @@
-//! The timeline: play and pause, from event to event, and a slider over the whole run; and how fast it plays.
+//! Playback controls of replay mode: play and pause, step buttons, a scrubber, the speed and the event caption.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -15,7 +15,7 @@ use crate::ui::widgets::select;
 use crate::viz::captions::plainly;
 use crate::viz::strings;
 
-/// How many places of the slider's thumb can be told apart.
+/// Number of distinguishable positions of the scrubber's thumb.
 const STOPS_SEEN: u64 = 200;
 
 const BACK: &str = "M11 3v10l-8-5z";
@@ -23,7 +23,7 @@ const PLAY: &str = "M4 2v12l9-6z";
 const PAUSE: &str = "M3 3h3.5v10h-3.5zM9.5 3h3.5v10h-3.5z";
 const ON: &str = "M5 3v10l8-5z";
 
-/// The controls of a playhead over these runs; the first tells what happens.
+/// Renders the playback controls for these runs. The first run supplies the scrubber's marks and text.
 pub fn timeline(playhead: &Playhead, films: &[Rc<Film>]) -> Html {
     let button = |name: &'static str, sign: &'static str, act: fn(&Playhead)| {
         let playhead = playhead.clone();
@@ -51,7 +51,7 @@ fn play_button(playhead: &Playhead) -> Html {
     html! { <button key="play" type="button" class="primary play" {onclick}>{ icon(sign) }{ name }</button> }
 }
 
-/// A sign of the transport, drawn: not every system has letters for them.
+/// Renders an icon as SVG, because not every system has glyphs for these symbols.
 fn icon(path: &'static str) -> Html {
     html! { <svg class="icon" viewBox="0 0 16 16" width="16" height="16" aria-hidden="true"><path d={path} /></svg> }
 }
@@ -88,8 +88,8 @@ fn scrubber(playhead: &Playhead, films: &[Rc<Film>]) -> Html {
     }
 }
 
-/// Lets the slider and the text follow the playhead. A thumb that moves makes the browser lay out the page anew: only
-/// where one sees it.
+/// Updates the scrubber and its text on each frame. Moving the thumb forces a layout, so it is skipped unless the
+/// change is visible.
 fn follow(playhead: &Playhead, slider: &NodeRef, shown: &NodeRef) {
     let (slider, shown, end) = (slider.clone(), shown.clone(), playhead.end);
     let seen = Cell::new(u64::MAX);
@@ -107,7 +107,7 @@ fn follow(playhead: &Playhead, slider: &NodeRef, shown: &NodeRef) {
     });
 }
 
-/// A step of the slider is an event, and not a microsecond.
+/// Makes the arrow keys step by event instead of by microsecond.
 fn slider_keys(playhead: &Playhead) -> Callback<KeyboardEvent> {
     let playhead = playhead.clone();
     Callback::from(move |event: KeyboardEvent| {
@@ -123,7 +123,7 @@ fn slider_keys(playhead: &Playhead) -> Callback<KeyboardEvent> {
     })
 }
 
-/// Where along the slider somebody did something: faults as high marks, operations as low ones.
+/// Renders the steps along the scrubber: tall marks for faults, short ones for requests.
 fn marks(film: &Film, end: Tick) -> Html {
     let (mut faults, mut asks) = (String::new(), String::new());
     for (at, step) in film.steps_until(end) {
@@ -141,7 +141,7 @@ fn marks(film: &Film, end: Tick) -> Html {
     }
 }
 
-/// How fast it plays.
+/// Renders the speed selector.
 pub fn speed(playhead: &Playhead) -> Html {
     let options = speeds(playhead.end).into_iter();
     let options: Vec<_> = options.map(|speed| (speed.to_string(), strings::speed(speed))).collect();
@@ -156,7 +156,7 @@ pub fn speed(playhead: &Playhead) -> Html {
     html! { <div class="speed">{ select(strings::SPEED, options, &playhead.speed.to_string(), on_select) }</div> }
 }
 
-/// What happens at the playhead, as a line under the picture; read out while nothing plays.
+/// Renders the caption of the latest event. Screen readers announce it only while paused.
 pub fn caption(playhead: &Playhead, film: &Film) -> Html {
     let newest = film.newest(playhead.at);
     let live = if playhead.is_playing { "off" } else { "polite" };

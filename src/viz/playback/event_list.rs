@@ -1,4 +1,5 @@
-//! A run without a cluster, for the timeline: what happened when, in sentences.
+//! Adapts a plain list of timed sentences to a [`Recording`], so that labs without a cluster can use the playback
+//! controls.
 
 use std::rc::Rc;
 
@@ -17,8 +18,8 @@ struct Diary {
     end: Tick,
 }
 
-/// Makes a run ready for the playhead, which stops at each of these times. Those without a sentence have no line. They
-/// come in their order.
+/// Builds a trace index with a playhead stop at each time. `stops` must be sorted, and those with an empty sentence get
+/// no log line.
 pub fn film(stops: Vec<(Tick, String)>, fingerprint: String, end: Tick) -> Rc<Film> {
     let noted = |note: usize| EventKind::Noted { replica: 0, note: note as u32 };
     let events = stops.iter().enumerate().map(|(at, stop)| Event { at: stop.0, what: noted(at) }).collect();

@@ -1,10 +1,10 @@
-//! The playhead: where in a run the pictures are, and how it moves.
+//! The playhead of replay mode: the time that the visualisations show, and its playback.
 //!
-//! While it plays, each animation frame moves what is already drawn ([`Playhead::watch`]), and the component that owns
-//! the playhead is rendered anew only where something happened, at most ten times a second. The run is not computed
-//! again, and the caller hears of a place only once the playhead rests there.
+//! During playback, each animation frame moves existing DOM nodes ([`Playhead::on_frame`]). The owning component
+//! re-renders only when an event has passed, at most ten times a second. The run is not recomputed, and the caller
+//! learns the position only when the playhead comes to rest.
 //!
-//! Where the system asks for less motion, playing goes from event to event and nothing glides.
+//! With reduced motion, playback jumps from event to event.
 
 mod clock;
 pub mod controls;
@@ -26,20 +26,20 @@ pub use self::speed::speeds;
 use super::playback::trace_index::Film;
 use crate::platform::browser::IS_LIVE;
 
-/// The playhead, as it was when its component was rendered.
+/// The playhead, as of its component's last render.
 #[derive(Clone)]
 pub struct Playhead {
     pub at: Tick,
     pub is_playing: bool,
     /// The end of the run.
     pub end: Tick,
-    /// How many microseconds of the run pass in a second.
+    /// Simulated microseconds per second.
     pub speed: u64,
     clock: Rc<Clock>,
 }
 
-/// The playhead of these runs, which start and play together. Where `at` changes, it goes there; `on_rest` hears where
-/// it came to rest otherwise.
+/// Returns a shared playhead for these runs. It seeks whenever `at` changes, and `on_rest` receives any other position
+/// at which it stops.
 #[hook]
 pub fn use_playhead(films: &[Rc<Film>], at: Tick, on_rest: &Callback<Tick>) -> Playhead {
     let clock = use_memo((), |()| Clock::default());
@@ -50,7 +50,7 @@ pub fn use_playhead(films: &[Rc<Film>], at: Tick, on_rest: &Callback<Tick>) -> P
     }
     clock.begin_rendering(films, at, on_rest);
     {
-        // What was rendered stands where vdom put it: move it to where it belongs.
+        // Rendering resets animated nodes, so move them back into position.
         let clock = clock.clone();
         use_effect(move || {
             clock.move_all();
@@ -61,7 +61,7 @@ pub fn use_playhead(films: &[Rc<Film>], at: Tick, on_rest: &Callback<Tick>) -> P
 }
 
 impl Playhead {
-    /// One that stands, for tests to look at.
+    /// Creates a paused playhead for tests.
     #[cfg(test)]
     pub fn standing(films: &[Rc<Film>], at: Tick) -> Playhead {
         Playhead::of(&Rc::new(Clock::standing(films, at)))
@@ -77,56 +77,56 @@ impl Playhead {
         }
     }
 
-    /// Calls the mover with every frame until the next rendering, and after this one.
+    /// Calls `callback` after this render, and on every animation frame until the next one.
     pub fn watch(&self, mover: impl Fn(Tick, bool) + 'static) {
         if IS_LIVE {
             self.clock.movers.borrow_mut().push(Box::new(mover));
         }
     }
 
-    /// Calls the function soon after this rendering, when it has been drawn: it may ask where things stand in the page.
+    /// Calls the function soon after this render has been painted, when it is safe to measure layout.
     pub fn watch_last(&self, look: impl Fn() + 'static) {
         if IS_LIVE {
             self.clock.lookers.borrow_mut().push(Box::new(look));
         }
     }
 
-    /// Something that outlives renderings as long as each of them asks for it by the same name.
+    /// Caches a value across renders, for as long as each render requests it by the same name.
     pub fn keep<T: 'static>(&self, name: String, make: impl FnOnce() -> T) -> Rc<T> {
         self.clock.keep(name, make)
     }
 
-    /// Where the playhead is this moment; it moves between renderings.
+    /// Returns the current position, which may be newer than the last render.
     pub fn now(&self) -> Tick {
         self.clock.at.get()
     }
 
-    /// Goes to a time; stops playing.
+    /// Pauses and seeks to `at`.
     pub fn go(&self, at: Tick) {
         self.clock.pause();
         self.clock.go(at);
     }
 
-    /// Goes to a time and plays on if it was playing: for dragging.
+    /// Seeks to `at` without pausing, for dragging.
     pub fn scrub(&self, at: Tick) {
         self.clock.go(at);
     }
 
-    /// Goes to the next event, or the one before.
+    /// Seeks to the next or previous event.
     pub fn step(&self, is_forward: bool) {
         let at = self.clock.at.get();
         let stop = if is_forward { self.clock.stop_after(at) } else { self.clock.stop_before(at) };
         self.go(stop.unwrap_or(if is_forward { self.clock.end() } else { Tick::ZERO }));
     }
 
-    /// Goes back to the last event that is so long ago, but not beyond `from`.
+    /// Seeks to the last event at least `by` earlier, but not before `from`.
     pub fn go_back(&self, by: Tick, from: Tick) {
         let wanted = Tick(self.now().0.saturating_sub(by.0)).max(from);
         let stop = self.clock.stop_before(wanted + Tick(1));
         self.go(stop.unwrap_or(from).max(from));
     }
 
-    /// Plays, from the start if it stood at the end; or pauses.
+    /// Toggles playback, restarting if the playhead is at the end.
     pub fn toggle(&self) {
         match self.clock.is_playing.get() {
             true => {
@@ -138,18 +138,18 @@ impl Playhead {
         self.clock.redraw();
     }
 
-    /// A callback for whoever asks for a run in order to watch it.
+    /// Returns a callback that replays the run from its start.
     pub fn on_run(&self) -> Callback<()> {
         let clock = self.clock.clone();
         Callback::from(move |()| clock.replay_soon())
     }
 
-    /// From a handler: asks for a rendering, and plays a part of the run that is there by then.
+    /// Requests a render, and then plays a segment of whichever run is current. For use in event handlers.
     pub fn ask_for_part(&self, part: Part) {
         self.clock.ask_for_part(part);
     }
 
-    /// Within a rendering: plays a part of the run from now on, before anything of it is drawn.
+    /// Starts playing a segment before anything is drawn. For use during a render.
     pub fn playing(self, part: Part) -> Playhead {
         if IS_LIVE {
             self.clock.begin_part(part);
@@ -157,13 +157,13 @@ impl Playhead {
         Playhead::of(&self.clock)
     }
 
-    /// Chooses how many microseconds of the run pass in a second.
+    /// Sets the speed in simulated microseconds per second.
     pub fn set_speed(&self, speed: u64) {
         self.clock.speed.set(Some(speed));
         self.clock.redraw();
     }
 
-    /// Keys where the focus is in a picture: space plays and pauses, arrows go from event to event.
+    /// Returns the key handler of a visualisation: Space toggles playback, and the arrows step between events.
     pub fn on_key(&self) -> Callback<KeyboardEvent> {
         let playhead = self.clone();
         Callback::from(move |event: KeyboardEvent| {
@@ -174,7 +174,7 @@ impl Playhead {
         })
     }
 
-    /// Does what a key asks for, if it asks for anything.
+    /// Handles a playback key, and returns whether it was one.
     pub fn take_key(&self, key: &str) -> bool {
         match key {
             " " => self.toggle(),
@@ -188,7 +188,7 @@ impl Playhead {
     }
 }
 
-/// Whether a key belongs to a control: a button is pressed by space.
+/// Returns whether the event's target is a control that uses the key itself.
 fn is_in_control(event: &KeyboardEvent) -> bool {
     let target = event.target_dyn_into::<web_sys::Element>();
     target.is_some_and(|it| matches!(it.tag_name().as_str(), "INPUT" | "TEXTAREA" | "SELECT" | "BUTTON" | "SUMMARY"))

@@ -1,7 +1,7 @@
-//! A picture of a run that plays, with its button and its slider.
+//! A self-contained player: a visualisation with a play button and a time slider.
 //!
-//! Another run plays from its start. While a slider of the page is dragged, the same moment is shown of each run. Where
-//! motion is unwelcome, the picture stands at its end.
+//! A new run plays from its start, except while a slider on the page is dragged, when each run is shown at the same
+//! time. Under reduced motion it shows the end.
 
 use faultline_model::tick::Tick;
 use web_sys::HtmlInputElement;
@@ -16,28 +16,28 @@ const TIME: &str = "Time";
 
 #[derive(Properties)]
 pub struct PlayedProps {
-    /// Names the run; another one has another name.
+    /// Identifies the run.
     pub run: usize,
-    /// Names all else that the picture shows.
+    /// Identifies all other inputs of the visualisation.
     #[prop_or_default]
     pub look: AttrValue,
-    /// Where the playing ends by itself.
+    /// Where automatic playback stops.
     pub at: Tick,
-    /// How far one can look.
+    /// The end of the slider.
     pub end: Tick,
     pub drag: Drag,
-    /// Draws a moment.
+    /// Renders the visualisation at a time.
     pub draw: Callback<Tick, Html>,
 }
 
-/// The way to draw is new each time; what it draws is not.
+/// Ignores `draw`, which is a new closure on every render.
 impl PartialEq for PlayedProps {
     fn eq(&self, other: &Self) -> bool {
         (self.run, &self.look, self.at, self.end) == (other.run, &other.look, other.at, other.end)
     }
 }
 
-/// The picture.
+/// A visualisation with playback controls.
 #[component]
 pub fn Played(props: &PlayedProps) -> Html {
     let PlayedProps { end, .. } = *props;

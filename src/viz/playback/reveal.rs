@@ -1,4 +1,4 @@
-//! A drawing over time that is seen as far as the playhead has come.
+//! Reveals a time-series drawing up to the playhead.
 
 use faultline_model::tick::Tick;
 use web_sys::Element;
@@ -6,15 +6,15 @@ use yew::prelude::*;
 
 use super::Playhead;
 
-/// Room above and below the frame for lines that are as wide as they are.
+/// Margin above and below the plot, so that thick lines are not clipped.
 pub const MARGIN: i32 = 10;
 
-/// Where a time stands between two places.
+/// Maps a time to an x coordinate between `left` and `right`.
 pub fn x_of(at: Tick, end: Tick, [left, right]: [i32; 2]) -> i32 {
     left + (u64::from((right - left) as u32) * at.0 / end.0.max(1)) as i32
 }
 
-/// The drawing up to the playhead, and the line where that stands. The frame is left, right, top and bottom.
+/// Returns the drawing clipped at the playhead, and the playhead line. The bounds are left, right, top and bottom.
 pub fn reached(
     playhead: Option<&Playhead>,
     [at, end]: [Tick; 2],
@@ -46,15 +46,15 @@ pub fn reached(
     ]
 }
 
-/// The value of `transform` that moves something to a place.
+/// Returns an SVG `transform` that translates by (x, y).
 pub fn moved(x: i32, y: i32) -> String {
     format!("translate({x} {y})")
 }
 
-/// Changes an attribute of what has been drawn.
+/// Sets an attribute directly in the DOM, bypassing Yew.
 pub fn set(node: &NodeRef, name: &str, value: &str) {
     if let Some(element) = node.cast::<Element>() {
-        // Fails for names that no attribute can have, and these are ours.
+        // Fails only for an invalid attribute name.
         let _ = element.set_attribute(name, value);
     }
 }

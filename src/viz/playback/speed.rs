@@ -1,17 +1,18 @@
-//! How fast a run plays: its own speed, and the speeds to choose from.
+//! Playback speeds: a run's default speed and the selectable ones.
 
 use faultline_model::tick::Tick;
 
-/// How long a run lasts at its own speed, in seconds.
+/// Target duration of a run at its default speed, in seconds.
 const SECONDS: u64 = 8;
 
-/// Speeds to choose from, in microseconds a second: 1, 2 and 5 of each power of ten, around the run's own.
+/// Returns the selectable speeds in simulated microseconds per second: 1, 2 and 5 times the powers of ten around the
+/// default.
 pub fn speeds(end: Tick) -> Vec<u64> {
     let own = own_speed(end);
     ladder().filter(|speed| *speed * 10 >= own && *speed <= own * 5).collect()
 }
 
-/// The speed at which a run lasts some [`SECONDS`].
+/// Returns the speed at which a run lasts about [`SECONDS`].
 pub fn own_speed(end: Tick) -> u64 {
     ladder().find(|speed| speed * SECONDS >= end.0).unwrap_or(SPEED_MAX)
 }

@@ -1,8 +1,8 @@
-//! A run, made ready to be shown: where the playhead can stop, which events have a line, and who flies where.
+//! An index over a trace for playback: playhead stops, log lines and the messages visible at each time.
 //!
-//! A picture moves a fixed set of marks instead of making and dropping one for every message. So every message that can
-//! be seen has a *slot*: no two messages of a slot are seen at the same time. A lost message is seen a little longer
-//! than it lived, since most are lost at once: up to the middle of its way, and there as lost.
+//! The cluster view moves a fixed pool of marks instead of creating one per message. So every visible message has a
+//! *slot*, and the messages of a slot never overlap in time. Most lost messages are lost when sent, so they stay
+//! visible for longer than they exist: they travel to the midpoint of their link and are shown as lost there.
 
 use std::ops::Range;
 use std::rc::Rc;
@@ -16,46 +16,46 @@ use faultline_model::trace::{Event, EventKind, Fate, Journey, Recording};
 
 static NUMBER: AtomicU32 = AtomicU32::new(0);
 
-/// The most messages that are seen at once; there is no reading a picture of more.
+/// Maximum number of messages visible at once. More would be unreadable.
 pub const SLOTS_MAX: usize = 150;
 
-/// A run with what showing it needs. Cheap to make: once a run, not once a frame.
+/// A trace with the indexes that playback needs. Built once per run, not per frame.
 pub struct Film {
     recording: Rc<dyn Recording>,
     number: u32,
-    /// The places of the events that are steps.
+    /// Indices of the events that are steps.
     steps: Vec<u32>,
     reigns: Vec<Reign>,
-    /// Until when any of the messages so far is seen.
+    /// Running maximum of the time until which each message is visible.
     seen_until: Vec<Tick>,
     stops: Vec<Tick>,
     lines: Vec<u32>,
     slots: Vec<Vec<MessageId>>,
-    /// Whether messages are shown that say nothing new, such as pings.
+    /// Whether routine messages such as pings are shown.
     has_routine: bool,
-    /// A bit for each end of a message, by the other end.
+    /// Adjacency matrix: one bit for each pair of endpoints that exchange a message.
     ways: [u64; Endpoint::COUNT],
     end: Tick,
 }
 
 impl Film {
-    /// Makes a run ready. Messages that say nothing new are left out: they would bury those that matter.
+    /// Indexes a trace, hiding routine messages, which would bury the important ones.
     pub fn of(recording: Rc<dyn Recording>) -> Rc<Film> {
         Film::made(recording, false)
     }
 
-    /// The same run with all its messages.
+    /// Returns an index of the same trace that includes routine messages.
     pub fn with_routine(&self) -> Rc<Film> {
         Film::made(self.recording.clone(), true)
     }
 
-    /// Whether messages are left out.
+    /// Returns whether any message is hidden.
     pub fn is_abridged(&self) -> bool {
         let sent = || (0..).map(MessageId).take(self.recording.journeys().len());
         !self.has_routine && sent().any(|message| self.recording.is_routine(message))
     }
 
-    /// Whether a message is shown.
+    /// Returns whether a message is shown.
     pub fn shows(&self, message: MessageId) -> bool {
         self.has_routine || !self.recording.is_routine(message)
     }
@@ -106,12 +106,12 @@ impl Film {
         })
     }
 
-    /// A number of its own: what is drawn from it stays as it is while this does.
+    /// Returns a unique id, for use in memoisation keys.
     pub fn number(&self) -> u32 {
         self.number
     }
 
-    /// The steps that have taken effect up to and including a time, with when they did.
+    /// Returns the steps executed up to and including `at`, with their times.
     pub fn steps_until(&self, at: Tick) -> impl Iterator<Item = (Tick, &Step)> {
         let events = self.steps.iter().map(|event| &self.recording.events()[*event as usize]);
         events.take_while(move |event| event.at <= at).filter_map(|event| match event.what {
@@ -120,64 +120,64 @@ impl Film {
         })
     }
 
-    /// Messages among which are all that are seen between two times.
+    /// Returns a range of message indices that includes all those visible between two times.
     pub fn around(&self, from: Tick, to: Tick) -> Range<usize> {
         let first = self.seen_until.partition_point(|until| *until < from);
         first..self.recording.journeys().partition_point(|journey| journey.sent <= to).max(first)
     }
 
-    /// Who leads when; empty where nobody ever does.
+    /// Returns the leadership intervals; empty for leaderless protocols.
     pub fn reigns(&self) -> &[Reign] {
         &self.reigns
     }
 
-    /// The run itself.
+    /// Returns the underlying trace.
     pub fn recording(&self) -> &dyn Recording {
         &*self.recording
     }
 
-    /// The end of the run.
+    /// Returns the end of the run.
     pub fn end(&self) -> Tick {
         self.end
     }
 
-    /// How many times of events there are up to and including this time.
+    /// Returns the number of distinct event times up to and including `at`.
     pub fn n_stops_until(&self, at: Tick) -> usize {
         self.stops.partition_point(|stop| *stop <= at)
     }
 
-    /// The next time at which something happens.
+    /// Returns the first event time after `at`.
     pub fn stop_after(&self, at: Tick) -> Option<Tick> {
         self.stops.get(self.n_stops_until(at)).copied()
     }
 
-    /// The last time before this one at which something happens.
+    /// Returns the last event time before `at`.
     pub fn stop_before(&self, at: Tick) -> Option<Tick> {
         let n_before = self.stops.partition_point(|stop| *stop < at);
         n_before.checked_sub(1).map(|last| self.stops[last])
     }
 
-    /// How many events have a line of their own.
+    /// Returns the number of log lines.
     pub fn n_lines(&self) -> usize {
         self.lines.len()
     }
 
-    /// How many lines there are up to and including this time.
+    /// Returns the number of log lines up to and including `at`.
     pub fn n_lines_until(&self, at: Tick) -> usize {
         self.lines.partition_point(|line| self.recording.events()[*line as usize].at <= at)
     }
 
-    /// The event of a line.
+    /// Returns the event of the log line with this index.
     pub fn line(&self, at: usize) -> Option<&Event> {
         self.lines.get(at).and_then(|line| self.recording.events().get(*line as usize))
     }
 
-    /// The newest event that has a line.
+    /// Returns the event of the latest log line at `at`.
     pub fn newest(&self, at: Tick) -> Option<&Event> {
         self.line(self.n_lines_until(at).checked_sub(1)?)
     }
 
-    /// The messages that are on their way or wait at a door, by the order of sending.
+    /// Returns the messages in flight or held at `at`, in send order.
     pub fn in_flight(&self, at: Tick) -> Vec<MessageId> {
         let journeys = self.recording.journeys();
         let n_sent = journeys.partition_point(|journey| journey.sent <= at);
@@ -190,17 +190,17 @@ impl Film {
             .collect()
     }
 
-    /// Whether any message of the run goes between the two, either way.
+    /// Returns whether the two endpoints exchange any message, in either direction.
     pub fn has_message_between(&self, a: Endpoint, b: Endpoint) -> bool {
         self.ways[a.index()] >> b.index() & 1 == 1
     }
 
-    /// How many messages are seen at once at most.
+    /// Returns the largest number of messages visible at once.
     pub fn n_slots(&self) -> usize {
         self.slots.len()
     }
 
-    /// The message that is seen in a slot.
+    /// Returns the message visible in a slot at `at`.
     pub fn seen(&self, slot: usize, at: Tick) -> Option<MessageId> {
         let messages = &self.slots[slot];
         let n_sent = messages.partition_point(|message| self.recording.journey(*message).sent <= at);
@@ -209,7 +209,7 @@ impl Film {
     }
 }
 
-/// From when on a lost message is seen as lost.
+/// Returns the time from which a lost message is drawn as lost.
 pub fn lost_from(journey: &Journey) -> Option<Tick> {
     match (journey.fate, journey.ended) {
         (Fate::Underway | Fate::Delivered, _) | (_, None) => None,
@@ -218,7 +218,7 @@ pub fn lost_from(journey: &Journey) -> Option<Tick> {
     }
 }
 
-/// When it is not seen any more.
+/// Returns when a message stops being visible.
 fn seen_until(journey: &Journey) -> Tick {
     let linger = Tick(((journey.due.0 - journey.sent.0) / 3).max(1));
     match lost_from(journey) {
@@ -227,7 +227,7 @@ fn seen_until(journey: &Journey) -> Tick {
     }
 }
 
-/// Gives every message the first slot that is free; what finds none is not seen.
+/// Assigns each message the first free slot. A message that finds none is not drawn.
 fn slots(journeys: &[Journey], is_shown: impl Fn(MessageId) -> bool) -> Vec<Vec<MessageId>> {
     let mut slots: Vec<Vec<MessageId>> = Vec::new();
     let mut free_from: Vec<Tick> = Vec::new();

@@ -1,4 +1,4 @@
-//! Letting the time of a picture pass, frame by frame. Where motion is unwelcome it jumps to its end.
+//! Tweens a time value on animation frames. Under reduced motion it jumps to the end.
 
 use std::rc::Rc;
 
@@ -8,18 +8,18 @@ use yew::prelude::*;
 
 use crate::platform::browser;
 
-/// How many microseconds of a run pass in a millisecond: 60 ms are three seconds.
+/// Simulated microseconds per millisecond: 60 ms take three seconds.
 const SPEED: f64 = 20.0;
-/// The longest time between two frames that counts, in milliseconds: a hidden page does not run ahead.
+/// Cap on the time between two frames, in milliseconds, so that the time does not jump after the page was hidden.
 const FRAME_MS_MAX: f64 = 100.0;
 
-/// How many seconds a short run takes, whatever its length.
+/// Duration of [`Tween::play_briefly`], in seconds.
 const BRIEF_S: f64 = 5.0;
 
-/// Where the playing ends, how fast it goes, and the how manieth playing it is.
+/// The end time, the speed, and a counter that distinguishes successive playbacks.
 type Target = (Tick, f64, u32);
 
-/// A time that can be played.
+/// An animated time value.
 #[derive(Clone)]
 pub struct Time {
     pub at: Tick,
@@ -28,12 +28,12 @@ pub struct Time {
 }
 
 impl Time {
-    /// Lets the time pass from here to there.
+    /// Plays from `from` to `to` at the standard speed.
     pub fn play(&self, from: Tick, to: Tick) {
         self.play_at(SPEED, from, to);
     }
 
-    /// The same within a few seconds, however much time that is.
+    /// Plays from `from` to `to` in a few seconds, however long the interval is.
     pub fn play_briefly(&self, from: Tick, to: Tick) {
         self.play_at((to.0.saturating_sub(from.0) as f64 / BRIEF_S / 1_000.0).max(1.0), from, to);
     }
@@ -44,19 +44,19 @@ impl Time {
         self.target.set(Some((to, speed, n_plays)));
     }
 
-    /// Whether it passes.
+    /// Returns whether the animation is running.
     pub fn is_playing(&self) -> bool {
         self.target.is_some_and(|(to, _, _)| self.at < to)
     }
 
-    /// Stands at a time.
+    /// Pauses at `at`.
     pub fn stand(&self, at: Tick) {
         self.target.set(None);
         self.at_handle.set(at);
     }
 }
 
-/// A time that stands at first.
+/// Creates a tween that is paused at `at`.
 #[hook]
 pub fn use_time(at: Tick) -> Time {
     let at = use_state(|| at);
@@ -72,7 +72,7 @@ pub fn use_time(at: Tick) -> Time {
                 request_animation_frame(move |ms| {
                     let passed =
                         last_ms.borrow_mut().replace(ms).map_or(0.0, |last| (ms - last).clamp(0.0, FRAME_MS_MAX));
-                    // A first frame has no length; one microsecond asks for the next.
+                    // The first frame has no duration, so add a microsecond to trigger the next one.
                     at.set((now + Tick(1 + (passed * speed) as u64)).min(to));
                 })
             });

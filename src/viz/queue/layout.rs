@@ -1,17 +1,17 @@
-//! Where everything stands in the picture of the queues at a moment: pure geometry.
+//! Layout of the queue visualisation at one instant. Pure geometry.
 //!
-//! A card is a request. Those that wait stand in their queue, the next one beside the servers, and each server holds
-//! the one that it works on.
+//! Each card is a request. Waiting requests line up towards the servers, and each server contains the request it is
+//! serving.
 
 use faultline_model::queueing::{QueueOutcome, Request, Setup, WINDOW_SERVICES};
 use faultline_model::tick::Tick;
 
-/// The most queues that are drawn.
+/// Maximum number of queues drawn.
 const QUEUES_SHOWN: u16 = 10;
 /// The gap between two cards.
 const GAP: f64 = 5.0;
 
-/// The room of the picture: the size of all, the queues from left to right, the servers behind them.
+/// The fixed bounds of the visualisation, its queues and its servers.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Layout {
     pub is_narrow: bool,
@@ -21,7 +21,7 @@ pub struct Layout {
     top: f64,
     bottom: f64,
     servers: (f64, f64),
-    /// The most room for a card.
+    /// Maximum size of a card's cell.
     cell: f64,
 }
 
@@ -46,17 +46,17 @@ const NARROW: Layout = Layout {
     cell: 19.0,
 };
 
-/// A request.
+/// A request's card.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Card {
     pub x: f64,
     pub y: f64,
     pub size: f64,
-    /// Whether it has taken longer than was promised.
+    /// Whether the request has exceeded the latency target.
     pub is_late: bool,
 }
 
-/// A server.
+/// A server's box.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Server {
     pub x: f64,
@@ -65,41 +65,41 @@ pub struct Server {
     pub height: f64,
 }
 
-/// The picture at a moment.
+/// The queue visualisation at one instant.
 #[derive(Debug, Clone, PartialEq)]
 pub struct PictureVm {
     pub layout: Layout,
     pub cards: Vec<Card>,
     pub servers: Vec<Server>,
-    /// The middle of each queue.
+    /// The y coordinate of each queue.
     pub lanes: Vec<f64>,
-    /// Where a queue is longer than its room: the middle of it, and how many more there are.
+    /// For each overflowing queue, its y coordinate and the number of requests not drawn.
     pub more: Vec<(f64, usize)>,
-    /// Requests that wait, and those that are worked on, with those that are not drawn.
+    /// Numbers of waiting and of served requests, including those not drawn.
     pub n_waiting: usize,
     pub n_served: usize,
-    /// Queues that are not drawn.
+    /// Number of queues not drawn.
     pub n_hidden: u16,
 }
 
 impl Layout {
-    /// The layout for a page of that width.
+    /// Returns the wide or narrow geometry.
     pub fn of(is_narrow: bool) -> Layout {
         if is_narrow { NARROW } else { WIDE }
     }
 
-    /// Where the cables run: from the left end of the queues to the servers.
+    /// Returns the x range of the links, from the left end of the queues to the servers.
     pub fn cable(&self) -> (f64, f64) {
         (self.left, self.servers.0)
     }
 }
 
-/// For how long a run can be looked at.
+/// Returns the length of the window that can be played back.
 pub fn end_of(setup: &Setup) -> Tick {
     Tick(setup.service.0 * WINDOW_SERVICES)
 }
 
-/// The picture of a run, so long after counting began.
+/// Lays out the run at `at` after the end of the warm-up.
 pub fn picture(setup: &Setup, outcome: &QueueOutcome, at: Tick, promise: Tick, is_narrow: bool) -> PictureVm {
     let layout = Layout::of(is_narrow);
     let now = outcome.counted_from + at.min(end_of(setup));
@@ -136,7 +136,7 @@ pub fn picture(setup: &Setup, outcome: &QueueOutcome, at: Tick, promise: Tick, i
     vm
 }
 
-/// A queue's strip of the picture.
+/// The horizontal band of one queue.
 struct Lane {
     layout: Layout,
     middle: f64,
@@ -150,14 +150,14 @@ impl Lane {
         Card { x, y, size, is_late: self.now - request.arrived > self.promise }
     }
 
-    /// Puts those that wait behind each other, in as many rows as they need; gives how many have no room.
+    /// Lines up the waiting requests in as many rows as needed. Returns how many do not fit, if any.
     fn queue(&self, waiting: &[&Request], cards: &mut Vec<Card>) -> Option<usize> {
         let Layout { left, right, cell, .. } = self.layout;
         let cell = cell.min(self.height);
         let (n_columns, rows_max) = (((right - left) / cell) as usize, (self.height / cell) as usize);
         let n_rows = waiting.len().div_ceil(n_columns).clamp(1, rows_max.max(1));
         let room = n_columns * n_rows;
-        // The last column makes room for the number of those that are not drawn.
+        // Leave the last columns free for the overflow count.
         let n_drawn = if waiting.len() > room { room - 2 * n_rows } else { waiting.len() };
         for (at, request) in waiting.iter().take(n_drawn).enumerate() {
             let (column, row) = ((at / n_rows) as f64, (at % n_rows) as f64);
@@ -168,7 +168,7 @@ impl Lane {
         (n_drawn < waiting.len()).then(|| waiting.len() - n_drawn)
     }
 
-    /// The place of one of the queue's servers, which stand in a block that suits the room.
+    /// Places one of the queue's servers in a grid that suits the available space.
     fn server(&self, at: u16, n: u16) -> Server {
         let (left, right) = self.layout.servers;
         let width = right - left;
@@ -186,7 +186,7 @@ impl Lane {
         }
     }
 
-    /// The request that a server works on.
+    /// Places the request that a server is serving.
     fn inside(&self, request: &Request, of: &Server) -> Card {
         let size = (of.height.min(of.width) * 0.62).min(self.layout.cell * 1.8);
         self.card(request, of.x + of.width / 2.0, of.y + of.height / 2.0, size)

@@ -1,4 +1,4 @@
-//! Requests that wait for servers, drawn at a moment, with Ana, who says what that means for her.
+//! Renders queues and servers at one instant, with Ana commenting on the latency that she sees.
 
 pub mod layout;
 
@@ -13,23 +13,23 @@ use crate::ui::format::fixed;
 const A_REQUEST: &str = "is one request";
 const ERRORS: &str = "answers with errors";
 
-/// What is drawn.
+/// Inputs of the queue visualisation.
 pub struct Queue<'a> {
     pub setup: &'a Setup,
     pub outcome: &'a QueueOutcome,
-    /// How long after counting began.
+    /// Time since the end of the warm-up.
     pub at: Tick,
-    /// Requests that have taken longer are marked.
+    /// The latency target. Requests that exceed it are highlighted.
     pub promise: Tick,
     pub mood: Mood,
-    /// What Ana says, in two lines.
+    /// The two lines of Ana's speech bubble.
     pub says: (String, &'static str),
-    /// What the run comes to, in a sentence.
+    /// The run's result in a sentence.
     pub description: String,
     pub is_narrow: bool,
 }
 
-/// The picture.
+/// Renders the queue visualisation.
 pub fn queue(of: &Queue) -> Html {
     let vm = picture(of.setup, of.outcome, of.at, of.promise, of.is_narrow);
     let (width, height) = vm.layout.size;
@@ -46,7 +46,7 @@ pub fn queue(of: &Queue) -> Html {
     }
 }
 
-/// The picture as a sentence.
+/// Returns the text alternative.
 fn label(of: &Queue, vm: &PictureVm) -> String {
     let n = of.setup.n_queues * of.setup.n_servers;
     let waiting = if vm.n_waiting == 1 { "1 request is" } else { "requests are" };
@@ -70,7 +70,7 @@ fn cables(vm: &PictureVm) -> Html {
     let trunk = ends.map(|(first, last)| format!("M{left} {}V{}", fixed(*first, 1), fixed(*last, 1)));
     let (x, y) = if vm.layout.is_narrow { (42, 92) } else { (150, 146) };
     let middle = (vm.lanes.first().unwrap_or(&0.0) + vm.lanes.last().unwrap_or(&0.0)) / 2.0;
-    // On a phone the cable comes from above, otherwise from the left.
+    // In the narrow layout the link comes from above, otherwise from the left.
     let from = match vm.layout.is_narrow {
         true => format!("M{x} {y}V108H{left}V{}", fixed(middle, 1)),
         false => format!("M{x} {y}H{left}"),
@@ -78,7 +78,7 @@ fn cables(vm: &PictureVm) -> Html {
     html! { <path class="cable" d={format!("{from}{}{lanes}", trunk.unwrap_or_default())} /> }
 }
 
-/// The servers: their lines are two strokes for all of them.
+/// Renders the servers. All their outlines share two paths.
 fn servers(setup: &Setup, vm: &PictureVm) -> Html {
     let (mut thin, mut thick) = (String::new(), String::new());
     for Server { x, y, width, height, .. } in &vm.servers {
@@ -103,7 +103,7 @@ fn servers(setup: &Setup, vm: &PictureVm) -> Html {
     }
 }
 
-/// What is wrong with the first server: written into it, or before it where it never has a queue.
+/// Labels a faulty first server: inside it if slow, or in front of it if failing, since it then has no queue.
 fn trouble(setup: &Setup, vm: &PictureVm) -> Html {
     let Some(first) = vm.servers.first().filter(|_| setup.is_failing || setup.slowness > 1) else {
         return Html::default();
@@ -116,7 +116,7 @@ fn trouble(setup: &Setup, vm: &PictureVm) -> Html {
     html! { <text {class} x={fixed(x, 1)} {y} font-size="14">{ text }</text> }
 }
 
-/// How many there are that have no room.
+/// Renders the number of waiting requests that do not fit.
 fn numbers(vm: &PictureVm) -> Html {
     let x = fixed(vm.layout.cable().0 + 4.0, 1);
     let more = |(at, (y, n)): (usize, &(f64, usize))| {
@@ -125,7 +125,7 @@ fn numbers(vm: &PictureVm) -> Html {
     html! { <g>{ for vm.more.iter().enumerate().map(more) }</g> }
 }
 
-/// What a card means. Late ones are explained once there are any.
+/// Renders the legend, which explains late requests once there are any.
 fn key(vm: &PictureVm, promise: Tick) -> Html {
     let (x, y, size) = if vm.layout.is_narrow { (92.0, 92.0, 13.0) } else { (216.0, 18.0, 18.0) };
     let has_late = vm.cards.iter().any(|card| card.is_late);
@@ -140,7 +140,7 @@ fn key(vm: &PictureVm, promise: Tick) -> Html {
     }
 }
 
-/// Ana, who stands for all who ask.
+/// Renders Ana, who represents all clients.
 fn ana(of: &Queue) -> Html {
     let Queue { mood, is_narrow, .. } = *of;
     let (text, below) = &of.says;

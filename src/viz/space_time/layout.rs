@@ -1,9 +1,8 @@
-//! A run in space and time (Lamport 1978): a lane for each endpoint, time from left to right, a message as an arrow
-//! from lane to lane. Pure geometry, no Yew.
+//! Layout of a space-time diagram (Lamport 1978): one lane per endpoint, time from left to right, and messages as
+//! arrows between lanes. Pure geometry.
 //!
-//! Clients' lanes are above those of the replicas. A long run is shown in part: a window around the playhead that moves
-//! on by half of its length, so that the picture stands still for a while. Places are whole units of the drawing,
-//! tenths of one along the time.
+//! Clients are above replicas. A long run shows a window around the playhead, which advances by half its length so that
+//! the diagram stays still for a while. Vertical positions are in SVG units, and horizontal ones in tenths.
 
 use faultline_model::ids::{Endpoint, MessageId, OpId};
 use faultline_model::tick::Tick;
@@ -13,31 +12,31 @@ use crate::viz::chart::axis;
 use crate::viz::cluster::state::{ClusterState, Span, Trouble};
 use crate::viz::playback::trace_index::{Film, lost_from};
 
-/// What part of a run is shown.
+/// The interval of a run that is shown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Window {
     pub from: Tick,
     pub to: Tick,
 }
 
-/// How a message's arrow ends.
+/// The way a message's arrow ends.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum End {
     /// With a head.
     Arrived,
     /// With a cross.
     Lost,
-    /// It leaves the picture, or the run ends before.
+    /// Outside the window, or still in flight when the run ends.
     Open,
 }
 
-/// A message's arrow; times in tenths of a unit.
+/// A message's arrow. The x coordinates are in tenths.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Arrow {
     pub message: MessageId,
     pub from: (i32, i32),
     pub to: (i32, i32),
-    /// Until where it waits at the door of its receiver, if it was held.
+    /// The x coordinate at which a held message is released.
     pub waits_until: Option<i32>,
     pub end: End,
 }
@@ -49,11 +48,11 @@ pub struct Bar {
     pub lane: i32,
     pub x: i32,
     pub width: i32,
-    /// How far its text may go.
+    /// Width available for the label.
     pub room: i32,
 }
 
-/// A stretch of time in which something is out of order.
+/// The horizontal extent of a fault.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Stretch {
     pub trouble: Trouble,
@@ -61,41 +60,41 @@ pub struct Stretch {
     pub width: i32,
 }
 
-/// A run in space and time.
+/// The layout of a space-time diagram.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SpaceTime {
     pub window: Window,
     pub width: i32,
     pub height: i32,
     pub lane_height: i32,
-    /// From top to bottom, with the middle of each.
+    /// Each lane and its y coordinate, from top to bottom.
     pub lanes: Vec<(Endpoint, i32)>,
     pub arrows: Vec<Arrow>,
     pub bars: Vec<Bar>,
-    /// Decisions of replicas: the line of each in the film, and where it stands.
+    /// Decisions noted by replicas: the log line and position of each.
     pub notes: Vec<(usize, (i32, i32))>,
     pub stretches: Vec<Stretch>,
-    /// Round times and where they stand.
+    /// Axis ticks and their x coordinates.
     pub ticks: Vec<(Tick, i32)>,
     n_replicas: usize,
 }
 
-/// Room for the names of the lanes.
+/// Width of the lane labels.
 pub const GUTTER: i32 = 34;
-/// Room for the names of troubles at the top.
+/// Height of the fault labels at the top.
 pub const HEAD: i32 = 18;
-/// Room for the axis at the bottom.
+/// Height of the time axis.
 pub const FOOT: i32 = 24;
-/// How many messages are still easy to tell apart.
+/// Number of messages that are still easy to tell apart.
 const MESSAGES_EASY: u64 = 40;
 
 impl Window {
-    /// The whole run.
+    /// Returns the window of the whole run.
     pub fn whole(film: &Film) -> Window {
         Window { from: Tick::ZERO, to: film.end().max(Tick(1)) }
     }
 
-    /// As much around a time as has some [`MESSAGES_EASY`] messages; short runs are shown whole.
+    /// Returns a window around `at` with about [`MESSAGES_EASY`] messages. Short runs are shown whole.
     pub fn near(film: &Film, at: Tick) -> Window {
         let journeys = film.recording().journeys();
         let n_messages = journeys.len() as u64;
@@ -103,19 +102,18 @@ impl Window {
         if n_messages <= MESSAGES_EASY * 3 / 2 {
             return Window::whole(film);
         }
-        // Half of all messages are sent between the first quarter and the last one: that is how busy it is, however
-        // long nothing happens at other times.
+        // Estimate the message rate from the interquartile range of send times, which ignores long idle periods.
         let (first, last) = (journeys[journeys.len() / 4].sent, journeys[journeys.len() * 3 / 4].sent);
         let busy = (last.0 - first.0).max(1);
         let quarter = (busy * MESSAGES_EASY / (n_messages / 2) / 4).max(250);
-        // A quarter is the unit: the playhead is always in the two middle ones, but for the ends of the run.
+        // Except at the ends of the run, the playhead stays in the middle two quarters of the window.
         let nth = (at.0 / quarter / 2 * 2).saturating_sub(1);
         let last_start = end.0.saturating_sub(4 * quarter);
         let from = (nth * quarter).min(last_start);
         Window { from: Tick(from), to: Tick((from + 4 * quarter).min(end.0)) }
     }
 
-    /// Where a time stands, in tenths; outside of the window, outside of the picture.
+    /// Maps a time to an x coordinate in tenths. Times outside the window map outside the diagram.
     fn x(self, at: Tick, width: i32) -> i32 {
         let length = i128::from(self.to.0 - self.from.0).max(1);
         let room = i128::from(width - GUTTER - MARGIN) * 10;
@@ -125,11 +123,11 @@ impl Window {
 }
 
 const MARGIN: i32 = 10;
-/// Farther than any picture is wide, in tenths.
+/// A bound beyond any diagram's width, in tenths.
 const FAR: i128 = 1_000_000;
 
 impl SpaceTime {
-    /// Lays a part of a run out.
+    /// Lays out a window of a run.
     pub fn new(film: &Film, window: Window, width: i32) -> SpaceTime {
         let recording = film.recording();
         let n_lanes = i32::from(recording.n_replicas()) + i32::from(recording.n_clients());
@@ -164,12 +162,12 @@ impl SpaceTime {
         picture
     }
 
-    /// Where a time stands, in tenths.
+    /// Maps a time to an x coordinate in tenths.
     pub fn x(&self, at: Tick) -> i32 {
         self.window.x(at, self.width)
     }
 
-    /// The time at a place of the picture, from its left to its right as 0 to 1.
+    /// Maps a horizontal position, from 0 to 1, to a time.
     pub fn time_at(&self, share: f64) -> Tick {
         let room = f64::from(self.width - GUTTER - MARGIN);
         let along = ((share * f64::from(self.width) - f64::from(GUTTER)) / room).clamp(0.0, 1.0);
@@ -177,7 +175,7 @@ impl SpaceTime {
         Tick(self.window.from.0 + (along * length + 0.5) as u64)
     }
 
-    /// The middle of an endpoint's lane.
+    /// Returns the y coordinate of an endpoint's lane.
     pub fn lane(&self, endpoint: Endpoint) -> i32 {
         let n_clients = self.lanes.len() - self.n_replicas;
         let at = match endpoint {
@@ -254,9 +252,9 @@ impl SpaceTime {
     }
 }
 
-/// Round times, about one every eighty units.
+/// Returns round times, about one per 80 units.
 fn ticks(window: Window, width: i32) -> Vec<(Tick, i32)> {
-    // Millionths of a millisecond would be nanoseconds; a run is told in microseconds, so its axis counts in thousands.
+    // `axis::ticks` works on any integers, so pass microseconds directly.
     let bound = |tick: Tick| i64::try_from(tick.0).unwrap_or(i64::MAX);
     let count = u32::try_from(width / 80).unwrap_or(1).max(2);
     let times = axis::ticks(bound(window.from), bound(window.to), count).into_iter();
@@ -268,7 +266,7 @@ mod tests {
     use super::*;
     use crate::viz::test_trace::{ByHand, ms, small_run};
 
-    /// A run of so many messages, one a millisecond.
+    /// Returns a run with one message per millisecond.
     fn long_run(n_messages: u64) -> std::rc::Rc<Film> {
         let run = (0..n_messages).fold(ByHand::new(3, 2, ""), |run, at| {
             run.message("r0 > r1", "Store", (at, at + 3), Fate::Delivered, Some(at + 3))

@@ -1,5 +1,7 @@
-//! The space-time diagram of a run. All arrows of a kind are one path; the parts that can be pointed at are there only
-//! while they are few enough to be told apart. A click brings the playhead there.
+//! The space-time diagram of a run.
+//!
+//! All arrows of one message type share a path. Hover targets exist only while there are few enough to tell apart. A
+//! click seeks to that time.
 
 pub mod layout;
 
@@ -20,14 +22,14 @@ use super::space_time::layout::{Arrow, Bar, End, FOOT, GUTTER, HEAD, SpaceTime, 
 use super::strings;
 use crate::ui::memo::{Late, Still};
 
-/// How many messages can be pointed at.
+/// Maximum number of messages with hover targets.
 const HITS_MAX: usize = 120;
-/// How many messages have their label beside them.
+/// Maximum number of messages with labels.
 const LABELS_MAX: usize = 14;
-/// The width of a letter, in tenths.
+/// Width of a character, in tenths.
 const LETTER: i32 = 64;
 
-/// The diagram, so many units wide, and the choice of what it shows.
+/// Renders the diagram, `width` units wide, with its zoom buttons.
 pub fn space_time(film: &Rc<Film>, kinds: &'static [Kind], playhead: &Playhead, desk: &Desk, width: i32) -> Html {
     let window = match desk.is_whole() {
         true => Window::whole(film),
@@ -64,18 +66,17 @@ pub fn space_time(film: &Rc<Film>, kinds: &'static [Kind], playhead: &Playhead, 
     }
 }
 
-/// The playhead and a veil over what is to come. It is moved as a whole by the style sheet's own means, so that the
-/// browser paints nothing anew.
+/// Renders the playhead and a veil over the future. It moves by CSS transform, so the browser does not repaint.
 fn now(picture: &Rc<SpaceTime>, playhead: &Playhead) -> Html {
     let line = NodeRef::default();
     {
         let (line, picture) = (line.clone(), picture.clone());
         playhead.watch(move |at, _| {
             if let Some(line) = line.cast::<HtmlElement>() {
-                // In hundredths of a percent of the picture's width.
+                // In hundredths of a percent of the diagram's width.
                 let share = i64::from(picture.x(at)) * 1_000 / i64::from(picture.width.max(1));
                 let moved = format!("translateX({}.{:02}%)", share / 100, share % 100);
-                // Fails for styles that cannot be changed, and these can.
+                // Fails only for read-only styles.
                 let _ = line.style().set_property("transform", &moved);
             }
         });
@@ -83,7 +84,7 @@ fn now(picture: &Rc<SpaceTime>, playhead: &Playhead) -> Html {
     html! { <div class="veil" aria-hidden="true"><div ref={line} class="now"></div></div> }
 }
 
-/// Near the playhead or the whole run; no choice where both are the same.
+/// Renders the choice between a window and the whole run, hidden if they are the same.
 fn zoom(film: &Film, desk: &Desk) -> Html {
     let is_short = Window::near(film, film.end()) == Window::whole(film);
     let choice = |name: &'static str, is_whole: bool| {
@@ -107,7 +108,7 @@ fn drawing(film: &Rc<Film>, kinds: &[Kind], picture: &SpaceTime) -> Html {
     let plot_width = width - GUTTER;
     let description = strings::space_time(film, picture);
     let is_easy = picture.arrows.len() <= HITS_MAX;
-    // A picture within the picture: what reaches beyond the window is cut off.
+    // The nested SVG clips whatever lies outside the window.
     html! {
         <svg class={if is_easy { "space-time" } else { "space-time dense" }} role="img" aria-label={description}
             viewBox={format!("0 0 {width} {height}")}>
@@ -155,14 +156,14 @@ fn axis(picture: &SpaceTime) -> Html {
     }
 }
 
-/// What spans all lanes lies below what shades one.
+/// Renders the fault bands, those across all lanes below those of one lane.
 fn stretches(picture: &SpaceTime) -> impl Iterator<Item = Html> {
     let is_wide = |stretch: &Stretch| matches!(stretch.trouble, Trouble::Cut | Trouble::Held);
     let (wide, narrow): (Vec<&Stretch>, Vec<&Stretch>) = picture.stretches.iter().partition(|it| is_wide(it));
     wide.into_iter().chain(narrow).enumerate().map(|(at, stretch)| trouble(at, stretch, picture))
 }
 
-/// A crash shades a lane, a cut all of the time that it lasts.
+/// Renders a fault. A crash shades one lane, and a partition all of them.
 fn trouble(at: usize, stretch: &Stretch, picture: &SpaceTime) -> Html {
     let (x, width) = (tenths(stretch.x), tenths(stretch.width));
     let half = picture.lane_height / 2;
@@ -183,7 +184,7 @@ fn trouble(at: usize, stretch: &Stretch, picture: &SpaceTime) -> Html {
     }
 }
 
-/// All arrows of a kind as one path, and their ends as three more.
+/// Renders the arrows, with one path for the lines and one for the heads of each message type.
 fn arrows(film: &Rc<Film>, kinds: &[Kind], picture: &SpaceTime) -> Html {
     let mut by_kind: Vec<(Kind, String, String)> = Vec::new();
     let (mut crosses, mut waits) = (String::new(), String::new());
@@ -233,7 +234,7 @@ fn line(arrow: &Arrow) -> String {
     format!("M{} {y0}L{} {y1}", tenths(x0), tenths(x1))
 }
 
-/// A triangle at the end of the arrow, along its direction.
+/// Returns the arrowhead, aligned with the arrow.
 fn head(arrow: &Arrow) -> String {
     let ((x0, y0), (x1, y1)) = (arrow.from, arrow.to);
     let (x1, y1) = (arrow.waits_until.unwrap_or(x1), y1 * 10);
@@ -250,7 +251,7 @@ fn head(arrow: &Arrow) -> String {
 }
 
 fn label(arrow: &Arrow, film: &Film) -> Html {
-    // Nearer to the start: arrows that fan out do so from there, and those that meet do not hide each other.
+    // Place the label before the midpoint, so that the labels of crossing arrows do not overlap.
     let (x, y) =
         (arrow.from.0 + (arrow.to.0 - arrow.from.0) * 2 / 5, arrow.from.1 + (arrow.to.1 - arrow.from.1) * 2 / 5);
     html! {

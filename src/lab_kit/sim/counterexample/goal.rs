@@ -1,5 +1,5 @@
-//! Challenges in which a promise must be broken by hand. Once one is solved, the search says whether a shorter run does
-//! it, too.
+//! Challenges that ask the user to violate a property by hand. Once one is solved, the search reports whether a shorter
+//! run exists.
 
 use faultline_model::checks::{Property, Verdict};
 use yew::prelude::*;
@@ -13,11 +13,12 @@ use crate::lab_kit::sim::scenario::Scripted;
 use crate::platform::query::from_readable;
 use crate::ui::lazy::Later;
 
-/// The name of the condition that a promise is broken. Its value is the promise, such as `no stale read`; where systems
-/// stand side by side it begins with whose promise it is: `AP no stale read`.
+/// Name of the condition that a property is violated. Its value is the property, such as `no stale read`, prefixed with
+/// the system's name if there are several: `AP no stale read`.
 const BREAKS: &str = "breaks";
 
-/// Marks the two conditions that such a challenge has in every lab: `breaks`, and `settings` for those that must stay.
+/// Evaluates the two conditions that all such challenges share: `breaks`, and `settings` for settings that must not
+/// change.
 pub fn condition<C: Scripted>(name: &str, value: &str, config: &C, experiment: &Experiment) -> Option<Condition> {
     let (words, is_met) = match name {
         BREAKS => {
@@ -33,13 +34,14 @@ pub fn condition<C: Scripted>(name: &str, value: &str, config: &C, experiment: &
     Some(Condition { words, is_met })
 }
 
-/// The promise of that name, if this run was judged by it.
+/// Returns the property named in `value`, if the run has a verdict on it.
 fn promise(value: &str, experiment: &Experiment) -> Option<Property> {
     let is_named = |verdict: &&Verdict| value.ends_with(&verdict.property.to_string());
     experiment.verdicts().iter().find(is_named).map(|verdict| verdict.property)
 }
 
-/// The challenges of a lab in which promises can be broken. `condition` marks one, by its name and value.
+/// Renders the challenges of a lab with counterexample search. `condition` evaluates a condition from its name and
+/// value.
 pub fn challenges<C: Scripted>(
     scene: &Scene<C>,
     search: &'static Later<Quest<C>>,
@@ -51,7 +53,7 @@ pub fn challenges<C: Scripted>(
     })
 }
 
-/// Asks for a shorter run than the one that solved a challenge.
+/// Renders the button that searches for a shorter solution to a solved challenge.
 fn shorter(challenge: &Challenge, systems: &[System], breaking: &Breaking) -> Option<Html> {
     let (_, value) = challenge.conditions.iter().find(|(name, _)| *name == BREAKS)?;
     let system = match systems {

@@ -1,10 +1,10 @@
-//! "Find a run that breaks this": a button beside each promise, and the search behind it.
+//! Counterexample search UI: the "Find a run that breaks this" button next to each verdict.
 //!
-//! What searches is a part of the program that is fetched when the button is pressed for the first time. What is found
-//! becomes the lab's own scenario, so it plays at once, stands in the link, and is judged like every other run.
+//! The search code is a chunk that is lazy-loaded on the first click. A counterexample becomes the lab's scenario, so
+//! it plays at once, is stored in the URL and is checked like any other run.
 //!
-//! Where the reader's own run breaks the promise already, its length stands there, and the button asks for a shorter
-//! one. What is found then waits until somebody wants to see it: it is a contest.
+//! If the user's own run already violates the property, its length is shown and the button looks for a shorter one. The
+//! result then stays hidden until the user asks for it, so as not to spoil the challenge.
 
 pub mod goal;
 mod search;
@@ -25,21 +25,21 @@ use crate::ui::lazy::{Later, use_wanted};
 use crate::ui::widgets::changing;
 use crate::viz::verdicts::folded_with;
 
-/// A promise that somebody wants to see broken.
+/// A request to search for a violation of a property.
 pub struct Quest<C: Scripted> {
     pub scene: Scene<C>,
-    /// Whose promise it is, by the place on the stage.
+    /// Index of the system on the page.
     pub system: usize,
     pub property: Property,
 }
 
-/// What offers to break a promise of a system, which is named by its place on the stage.
+/// Renders the search button for a property of the system with the given index.
 pub type Breaking<'a> = dyn Fn(usize, Property) -> Html + 'a;
 
 type View<C> = Rc<dyn Fn(&Scene<C>, &Breaking) -> Html>;
 
-/// The promises of a page's only system in a line that unfolds, each with its button. `search` is the lab's part of the
-/// program that looks for a run.
+/// Renders the verdicts of a page's only system as a collapsible summary, each with a search button. `search` is the
+/// lab's lazily loaded search view.
 pub fn breakable_promises<C: Scripted>(scene: &Scene<C>, search: &'static Later<Quest<C>>) -> Html {
     let view = |scene: &Scene<C>, breaking: &Breaking| {
         let experiment = &scene.systems[0].experiment;
@@ -49,7 +49,7 @@ pub fn breakable_promises<C: Scripted>(scene: &Scene<C>, search: &'static Later<
     scene.still("promises", move |scene| breakable(scene, search, view))
 }
 
-/// Any other part of the page that offers to break promises. One search goes on in it at a time.
+/// Renders any view that contains search buttons. It runs one search at a time.
 pub fn breakable<C: Scripted>(
     scene: &Scene<C>,
     search: &'static Later<Quest<C>>,
@@ -65,20 +65,20 @@ struct BreakableProps<C: Scripted + 'static> {
     view: View<C>,
 }
 
-/// It is rendered when the run is another.
+/// Never equal: the parent re-renders it only when the run changes.
 impl<C: Scripted> PartialEq for BreakableProps<C> {
     fn eq(&self, _: &Self) -> bool {
         false
     }
 }
 
-/// What is searched for.
+/// The search that is currently open.
 struct Asked {
     system: usize,
     property: Property,
-    /// Under other settings the promise is another one, and somebody has to ask again.
+    /// The settings when the search started. Changing them closes the search.
     settings: String,
-    /// Whether a run was there that broke it.
+    /// Whether the user's run already violated the property.
     is_contest: bool,
 }
 
@@ -109,13 +109,13 @@ fn Breakable<C: Scripted + 'static>(BreakableProps { scene, search, view }: &Bre
     view(scene, &breaking)
 }
 
-/// How long the run is if it breaks the promise.
+/// Returns the run's length in (steps, late messages) if it violates the property.
 fn own_length(system: &System, property: Property) -> Option<(usize, usize)> {
     let experiment = &system.experiment;
     experiment.breaks(property).then(|| length(&*experiment.recording))
 }
 
-/// The button, behind what is to be said of the reader's own run.
+/// Renders the search button, preceded by the length of the user's own run.
 fn asking(
     system: &str,
     property: Property,
@@ -135,7 +135,7 @@ fn asking(
     }
 }
 
-/// All that a search depends on: the link without the story and the place of the playhead.
+/// Returns everything that a search depends on: the query string without steps and playhead.
 fn settings<C: Scripted>(config: &C) -> String {
     let mut config = config.timeless();
     config.script_mut().steps.clear();
@@ -156,7 +156,7 @@ impl<C: Scripted> PartialEq for FetchedProps<C> {
     }
 }
 
-/// Fetches what searches, and lets it.
+/// Lazy-loads the search chunk and renders it.
 #[component]
 fn Fetched<C: Scripted + 'static>(FetchedProps { scene, search, system, property }: &FetchedProps<C>) -> Html {
     use_wanted(search).of(&Quest { scene: scene.clone(), system: *system, property: *property })
@@ -178,8 +178,10 @@ pub mod testing {
     use crate::lab_kit::sim::scenario::Scripted;
     use crate::platform::query::from_readable;
 
-    /// Looks for runs that break each promise under these settings. The lab's own verdict on the link of what is found
-    /// must say so, and must count its steps as the search does. Gives what was broken.
+    /// Searches for a violation of each property under the given settings, and returns the violated properties.
+    ///
+    /// Asserts that replaying each counterexample from its URL violates the property and has the length that the search
+    /// reported.
     pub fn broken<C: Scripted, P: Protocol<Replica: Debug>>(
         query: &str,
         question: fn(&C, Property) -> Question<P>,
@@ -201,11 +203,11 @@ pub mod testing {
         properties.into_iter().filter(is_broken).collect()
     }
 
-    /// What the cards of this lab begin to ask whose evidence is the search.
+    /// Identifies the cards whose evidence is a shortest counterexample.
     const ASKED: &str = "What is the least that must happen";
 
-    /// Holds the lab's cards that ask for the least against the search: their evidence is the very run that it finds.
-    /// Each stands here with the promise that it speaks of.
+    /// Asserts that the evidence of each such card is exactly the run that the search finds. `cards` lists their ids
+    /// and properties.
     pub fn least<C: Scripted, P: Protocol<Replica: Debug>>(
         cards: &[(&str, Property)],
         question: fn(&C, Property) -> Question<P>,
@@ -219,7 +221,7 @@ pub mod testing {
             let named = cards.iter().find(|(id, _)| *id == card.id);
             let (id, property) = named.unwrap_or_else(|| panic!("`{}` names no promise here", card.id));
             let config = C::from_query(&from_readable(&run.scenario)).0;
-            // The page tries the shorter ones first, too.
+            // Like the page, try shorter runs first.
             let found = (2..=3).find_map(|n_steps| {
                 let question = question(&config, *property);
                 let scope = Scope { n_steps, ..question.scope };

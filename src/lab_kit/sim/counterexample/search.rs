@@ -1,4 +1,4 @@
-//! The search for a run that breaks a promise, in a worker if it takes long, and its answer.
+//! Runs a counterexample search, in a Web Worker if it takes long, and renders the result.
 
 use std::rc::Rc;
 
@@ -15,10 +15,10 @@ use crate::platform::browser;
 use crate::platform::jobs::{self, use_work};
 use crate::ui::widgets::{changing, paragraph, tool};
 
-/// Runs of so many steps are tried without asking; more take minutes.
+/// Runs of up to this many steps are searched automatically. Longer ones take minutes.
 const N_STEPS_AT_ONCE: u8 = 3;
 
-/// Looks for the shortest run that breaks the promise, plays it, and tells it.
+/// Searches for the shortest run that violates the property, then plays and describes it.
 pub fn search<C, P>(quest: &Quest<C>, question: Question<P>) -> Html
 where
     C: Scripted,
@@ -26,7 +26,7 @@ where
 {
     let Quest { scene, system, property } = quest;
     let (session, on_run) = (scene.session.clone(), scene.playhead.on_run());
-    // Where systems stand side by side, their promises stand below the pictures.
+    // With several systems, the verdicts are below the visualisations.
     let is_far = scene.frame.room.is_narrow || scene.systems.len() > 1;
     let on_found = Callback::from(move |found: Rc<Counterexample>| {
         on_run.emit(());
@@ -47,9 +47,9 @@ where
 #[derive(Properties, PartialEq)]
 struct SearchingProps<P: Protocol + PartialEq + 'static> {
     question: Question<P>,
-    /// How long the run on the page is, if it breaks the promise.
+    /// Length of the current run, if it violates the property.
     own: Option<(usize, usize)>,
-    /// What other systems make of it.
+    /// Sentences on whether the other systems violate it too.
     beside: String,
     on_found: Callback<Rc<Counterexample>>,
 }
@@ -60,20 +60,20 @@ where
     P: Searched + Clone + PartialEq,
 {
     let n_steps = use_state(|| question.scope.n_steps);
-    // Whoever has broken the promise looks for a shorter run as well, and wants no hint.
+    // A user who has already violated the property may want to find a shorter run unaided, so hide the result.
     let is_told = use_state(|| own.is_none());
     let property = question.property;
     let question = Question { scope: Scope { n_steps: *n_steps, ..question.scope }, ..question.clone() };
     let work = use_work(question.clone(), || Some(Search::new(question.clone())));
     work.offer.whole(SearchTask::from(question));
-    // While longer runs are tried, the answer speaks of the shorter ones.
+    // While longer runs are searched, this is still the result for the shorter ones.
     let answer = work.output;
     let found = answer.as_ref().and_then(|answer| answer.found.clone()).map(Rc::new);
     use_effect_with(found.clone(), {
         let (on_found, is_told) = (on_found.clone(), *is_told);
         move |found| {
             let Some(found) = found else { return };
-            // The button that asked for longer runs has gone.
+            // The button that requested longer runs no longer exists.
             browser::focus_if_lost(".found-run button");
             if is_told {
                 on_found.emit(found.clone());
@@ -122,7 +122,7 @@ where
     }
 }
 
-/// What came of the search, beside the reader's own run while that is still on the page.
+/// Describes the search result, compared with the user's own run while that is still on the page.
 fn answer_sentence(property: Property, answer: &Answer, own: Option<(usize, usize)>, is_told: bool) -> String {
     let own = own.filter(|_| !is_told);
     match &answer.found {
@@ -141,7 +141,7 @@ fn answer_sentence(property: Property, answer: &Answer, own: Option<(usize, usiz
     }
 }
 
-/// The run that was found: in sentences, once it may be told, and the button that plays it.
+/// Renders the counterexample's play button and, once revealed, its description.
 fn found_run(found: &Counterexample, is_told: bool, on_play: Callback<MouseEvent>) -> Html {
     let lines = strings::story(found).into_iter().map(|line| html! { <li>{ changing(line) }</li> });
     html! {

@@ -1,4 +1,4 @@
-//! What the search for a broken promise says.
+//! UI strings of the counterexample search.
 
 use faultline_model::checks::Property;
 use faultline_model::counterexample::{Answer, Counterexample};
@@ -19,7 +19,7 @@ pub const LONGER: &str = "Try longer runs";
 pub const WORK: Words =
     Words { doing: "Trying runs …", stopped: "Stopped before all runs were tried.", stop: "Stop", go_on: "Go on" };
 
-/// The button's text; of several systems it names the one whose promise it is.
+/// Returns the search button's text. `system` is empty if the page has only one.
 pub fn find(system: &str) -> String {
     match system {
         "" => "Find a run that breaks this".to_owned(),
@@ -27,7 +27,7 @@ pub fn find(system: &str) -> String {
     }
 }
 
-/// The button's name for those who do not see which promise it stands beside.
+/// Returns the button's accessible name, which includes the property.
 pub fn named(text: &str, sought: Property, system: &str) -> String {
     let gap = if system.is_empty() { "" } else { ", " };
     format!("{text} ({}{gap}{system})", property(sought))
@@ -35,24 +35,24 @@ pub fn named(text: &str, sought: Property, system: &str) -> String {
 
 pub const SETTINGS_STAY: &str = "The settings stay as they are at the start";
 
-/// What a challenge asks.
+/// Returns the text of a challenge's `breaks` condition.
 pub fn goal(broken: Property) -> String {
     format!("Broken: {}", property(broken))
 }
 
-/// How long the reader's own run is.
+/// Describes the length of the user's own run.
 pub fn own(length: (usize, usize)) -> String {
     format!("This run takes {}.", length_text(length))
 }
 
-/// What was found. In long runs all messages are on time.
+/// Describes a counterexample. The deep search has no late messages, so it gets a caveat.
 pub fn found(of: Property, found: &Counterexample, Answer { scope, n_runs, .. }: &Answer) -> String {
     let (steps, tried) = (length_text(found.length()), runs(*n_runs));
     let on_time = if scope.n_long > 0 { " With late messages, fewer steps might be enough." } else { "" };
     format!("“{}” breaks in {steps}. We tried {tried}, the shortest first.{on_time}", property(of))
 }
 
-/// How the reader's own run compares with what was found. Fewer late messages alone are a matter of luck.
+/// Compares the length of the user's run with the counterexample's. Fewer late messages alone are down to chance.
 pub fn compared(own: (usize, usize), found: (usize, usize)) -> &'static str {
     match found {
         found if found < own => "Yes. ",
@@ -61,14 +61,14 @@ pub fn compared(own: (usize, usize), found: (usize, usize)) -> &'static str {
     }
 }
 
-/// How the reader's own run is compared with others.
+/// Explains how the length of a run is counted.
 pub const COUNTED: &str = " Requests and faults count, and what is mended at the end does not.";
 
-/// Why the search did not find the reader's own run.
+/// Explains why the search did not find the user's run.
 pub const LEFT_OUT: &str = "We left out runs like yours: requests that just overlap, most servers down, a network that \
     stays cut, lost messages or a wrong clock. ";
 
-/// What another system makes of the same run.
+/// Says whether another system violates the property in the same run.
 pub fn beside(system: &str, breaks: bool) -> String {
     match breaks {
         true => format!("In the same run, {system} breaks this promise, too. "),
@@ -76,7 +76,7 @@ pub fn beside(system: &str, breaks: bool) -> String {
     }
 }
 
-/// What was tried in vain.
+/// Describes the scope of a search that found nothing.
 pub fn excluded(of: Property, Answer { scope, n_runs, .. }: &Answer) -> String {
     let long = match scope.n_long {
         0 => String::new(),
@@ -92,7 +92,7 @@ pub fn excluded(of: Property, Answer { scope, n_runs, .. }: &Answer) -> String {
     )
 }
 
-/// Steps and late messages.
+/// Formats a length in steps and late messages.
 fn length_text((n_steps, n_late): (usize, usize)) -> String {
     match n_late {
         0 => counted(n_steps, "step"),
@@ -100,17 +100,17 @@ fn length_text((n_steps, n_late): (usize, usize)) -> String {
     }
 }
 
-/// A number of runs, with its thousands apart.
+/// Formats a number of runs with thousands separators.
 fn runs(n: u32) -> String {
     format!("{} run{}", grouped(n.into()), if n == 1 { "" } else { "s" })
 }
 
-/// The story in sentences.
+/// Describes a counterexample, one sentence per step.
 pub fn story(found: &Counterexample) -> Vec<String> {
     run_sentences(&found.steps, &found.operations, &found.late)
 }
 
-/// Any run in sentences: its steps, what people asked, and from whom to whom each message goes that a step holds up.
+/// Describes a run, one sentence per step. `late` has the sender and receiver of each delayed message.
 pub fn run_sentences(steps: &[Step], operations: &[Operation], late: &[(Endpoint, Endpoint)]) -> Vec<String> {
     let (mut operations, mut late) = (operations.iter(), late.iter());
     let sentence = |step: &Step| match &step.deed {
@@ -137,12 +137,12 @@ fn server(replica: u8) -> String {
     called(Endpoint::Replica(replica))
 }
 
-/// `A`, or `B, C`.
+/// Formats a group of endpoints: `A`, or `B, C`.
 fn names(group: &[Endpoint]) -> String {
     group.iter().map(|end| called(*end)).collect::<Vec<_>>().join(", ")
 }
 
-/// What somebody asked, and what came of it.
+/// Describes a client operation and its outcome.
 fn asked(operation: &Operation) -> String {
     let (who, key) = (called(Endpoint::Client(operation.client)), operation.key);
     let through = server(operation.replica);

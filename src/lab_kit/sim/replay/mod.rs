@@ -1,7 +1,7 @@
-//! The page of a lab on the simulator: one system, or several side by side, at one playhead.
+//! The replay page of a simulator lab: one or more systems with a shared playhead.
 //!
-//! A lab says which [`System`]s its configuration puts on the stage, and where each part stands on its page; what the
-//! parts are is the same everywhere.
+//! A lab supplies the [`System`]s for its configuration and arranges the parts of its page. The parts themselves are
+//! shared.
 
 mod system;
 mod tabs;
@@ -31,13 +31,13 @@ use crate::viz::cluster::{Cluster, cluster, place_of_chosen};
 use crate::viz::playback::controls::{caption, timeline};
 use crate::viz::playback::{Part, Playhead, use_playhead};
 
-/// What the page of a run that ends is given.
+/// Props of a lab's replay page.
 #[derive(Properties, PartialEq)]
 pub struct Visit<C: Scripted> {
     pub session: Session<C>,
 }
 
-/// The page of a lab: what stages a run that ends, or `living`, in which people go on and on.
+/// Renders a lab in replay mode, or in the lazily loaded live mode if the URL asks for it.
 #[hook]
 pub fn use_run<C: Scripted>(living: &'static Later<Session<C>>, stage: fn(Session<C>) -> Html) -> Html {
     let session = use_session::<C>();
@@ -48,7 +48,7 @@ pub fn use_run<C: Scripted>(living: &'static Later<Session<C>>, stage: fn(Sessio
     }
 }
 
-/// A visit to the page of a lab.
+/// State of a replay page.
 #[derive(Clone)]
 pub struct Scene<C: Scripted> {
     pub session: Session<C>,
@@ -57,11 +57,11 @@ pub struct Scene<C: Scripted> {
     pub frame: Frame,
     selection: UseStateHandle<DeskState>,
     story: Story<C>,
-    /// Whether messages are shown that say nothing new.
+    /// Whether routine messages such as pings are shown.
     has_routine: UseStateHandle<bool>,
 }
 
-/// The page's state, with these systems on the stage.
+/// Creates the state of a replay page for these systems.
 #[hook]
 pub fn use_scene<C: Scripted>(session: &Session<C>, systems: Rc<Vec<System>>) -> Scene<C> {
     let selection = use_state_eq(DeskState::default);
@@ -79,7 +79,7 @@ pub fn use_scene<C: Scripted>(session: &Session<C>, systems: Rc<Vec<System>>) ->
     Scene { session: session.clone(), systems, playhead, frame, selection, story, has_routine }
 }
 
-// Functions of their own, whatever the lab: each lab's part of the program would have them once more.
+// Free functions rather than generic methods, so that they are not monomorphised into every lab's chunk.
 
 fn pictured(
     system: &System,
@@ -116,18 +116,17 @@ fn staged([pictures, under]: [Html; 2], timeline: Html, on_break: Callback<()>, 
 }
 
 impl<C: Scripted> Scene<C> {
-    /// The configuration.
     pub fn config(&self) -> &C {
         &self.session.config
     }
 
-    /// Whether the page shows a step of its story.
+    /// Returns whether the page shows a step of the lab's story.
     pub fn is_told(&self) -> bool {
         self.story.is_told()
     }
 
-    /// The page. A lab puts its pictures on the stage, and gets what moves them, and the story. What it has
-    /// `under` them stays on the stage, where a lecture hall sees it.
+    /// Renders the page, adding playback controls and the story to the lab's visualisations. `page.under` stays on the
+    /// stage, so it is visible in presenter mode.
     pub fn view(&self, page: Page) -> Html {
         let timeline = timeline(&self.playhead, &films(&self.systems));
         let page = Page {
@@ -140,8 +139,8 @@ impl<C: Scripted> Scene<C> {
         self.frame.view(&self.session, page)
     }
 
-    /// What can be chosen in the picture of a system. A message belongs to one run alone, so beside another its link is
-    /// chosen.
+    /// Returns the selection controls for a system. With several systems, selecting a message selects its link instead,
+    /// because a message belongs to only one run.
     pub fn desk(&self, system: &System) -> Desk {
         let (setter, film, n_systems) = (self.selection.setter(), system.film.clone(), self.systems.len());
         let shared = move |selected: Selected| match selected {
@@ -152,7 +151,7 @@ impl<C: Scripted> Scene<C> {
             other => Some(other),
         };
         let state = DeskState { selected: self.selection.selected.and_then(&shared), ..*self.selection };
-        // Whoever touches a server of the story crashes it, and people go on from there.
+        // During the story, clicking a server crashes it and switches to live mode.
         let in_story = self.is_told().then(|| self.session.clone());
         let is_first = state.selected.is_none();
         Desk::new(
@@ -166,19 +165,20 @@ impl<C: Scripted> Scene<C> {
         )
     }
 
-    /// A system's cluster with what happens in it now. `holdings` are the lines on the replicas' cards, `menu` is what
-    /// can be done to what is chosen in it.
+    /// Renders a system's cluster at the playhead. `holdings` are the lines on the replicas' cards, and `menu` is the
+    /// action menu of the selection.
     pub fn picture(&self, system: &System, holdings: &[Vec<String>], size: Size, menu: Html) -> Html {
         pictured(system, &self.playhead, &self.desk(system), (holdings, size), menu)
     }
 
-    /// People go on and on from now on.
+    /// Returns a callback that switches to live mode.
     fn begin_to_play(&self) -> Callback<()> {
         let session = self.session.clone();
         Callback::from(move |()| session.edit(live_params::begin()))
     }
 
-    /// Opens the menu of the first server. Whoever breaks something in the story sees what it costs people who go on.
+    /// Returns a callback that opens the first server's menu. During the story it switches to live mode instead, where
+    /// the effect of a fault on clients is visible.
     fn begin_to_break(&self) -> Callback<()> {
         if self.is_told() {
             return self.begin_to_play();
@@ -190,8 +190,7 @@ impl<C: Scripted> Scene<C> {
         })
     }
 
-    /// What can be done to the clusters at the playhead: a menu beside what is chosen in the first picture, which has
-    /// that size.
+    /// Renders the action menu next to the selection in the first cluster view, which has the given size.
     pub fn deeds(&self, offers: &Offers, size: Size, hint: Html) -> Html {
         let Some(system) = self.systems.first() else { return nothing() };
         let System { film, kinds, sites, name, .. } = system;
@@ -199,8 +198,8 @@ impl<C: Scripted> Scene<C> {
         self.deeds_at(offers, &|chosen| place_of_chosen(&picture, chosen, self.playhead.at), hint)
     }
 
-    /// The same in a picture of the lab's own: `place` says where something stands in it, in percent of its width and
-    /// height.
+    /// Like [`Self::action_menu`], for a lab's own visualisation. `place` returns the selection's position in percent
+    /// of its width and height.
     pub fn deeds_at(&self, offers: &Offers, place: &dyn Fn(Selected) -> (i32, i32), hint: Html) -> Html {
         let Some(system) = self.systems.first() else { return nothing() };
         let desk = self.desk(system);
@@ -210,7 +209,7 @@ impl<C: Scripted> Scene<C> {
         let (session, playhead) = (self.session.clone(), self.playhead.clone());
         let on_deed = Callback::from(move |deed: Action| {
             let (playhead, at) = (playhead.clone(), playhead.at);
-            // What follows from it is seen at once.
+            // Play the consequences at once.
             playhead.ask_for_part(Part { from: Some(at), until: None, lasts_ms: None });
             session.change(false, move |config| {
                 let script = config.script_mut();
@@ -219,19 +218,19 @@ impl<C: Scripted> Scene<C> {
             });
         });
         let choices = html! { <>{ actions(&system.film, &self.playhead, &desk, offers, &on_deed) }{ hint }</> };
-        // Whoever draws a cut needs the whole picture.
+        // The menu must not cover the cluster while the user draws a partition.
         let chosen = desk.selected().filter(|_| desk.cut().is_none());
         let place = chosen.map(place);
         html! { <Menu {desk} {place}>{ choices }</Menu> }
     }
 
-    /// Undo, redo, start over: from the first change on.
+    /// Renders undo, redo and reset, hidden until the first change.
     fn tools(&self) -> Html {
         let is_new = !self.session.can_undo && !self.session.can_redo;
         html! { <p class="tools" hidden={is_new}>{ session_tools(&self.session, strings::RESET) }</p> }
     }
 
-    /// A part that depends on the runs and not on the playhead.
+    /// Memoises a view that depends on the runs but not on the playhead.
     pub fn still(&self, name: &str, view: impl Fn(&Scene<C>) -> Html + 'static) -> Html {
         let (has_lessons, is_narrow) = (content::lessons(C::LAB).is_some(), self.frame.room.is_narrow);
         let stamp = format!("{name}?{} {has_lessons} {is_narrow}", self.session.stamp());

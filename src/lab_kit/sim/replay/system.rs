@@ -1,4 +1,4 @@
-//! A cluster on the stage: its run under a protocol, and how it is drawn to look at.
+//! A simulated cluster on the replay page: its run, its trace index and its static rendering.
 
 use std::rc::Rc;
 
@@ -14,25 +14,25 @@ use crate::viz::cluster::layout::Size;
 use crate::viz::cluster::{Cluster, Kind, still_cluster};
 use crate::viz::playback::trace_index::Film;
 
-/// What each replica holds, and whether it is up.
+/// Each replica's stored values, and whether it is up.
 pub type Held = Vec<(Vec<Holding>, bool)>;
 
-/// A cluster under a protocol, with what came of the scenario.
+/// A cluster that has run the scenario under one protocol.
 #[derive(Clone)]
 pub struct System {
-    /// Names it beside others, and its picture.
+    /// Display name, also the accessible name of its cluster view.
     pub name: &'static str,
     pub experiment: Experiment,
     pub film: Rc<Film>,
     pub kinds: &'static [Kind],
-    /// Where its replicas stand, if not all in one place.
+    /// The replicas' data centres, if there are several.
     pub sites: Option<Sites>,
-    /// What its replicas hold at a time.
+    /// Computes the replicas' states at a time.
     pub held_at: Rc<dyn Fn(Tick) -> Held>,
 }
 
 impl System {
-    /// Runs a scenario under a protocol. The first `n_homes` replicas hold every key.
+    /// Runs a scenario under a protocol. The first `n_homes` replicas store every key.
     pub fn of<P: Protocol + 'static>(
         name: &'static str,
         protocol: P,
@@ -44,7 +44,7 @@ impl System {
         System::with(name, experiment, kinds, Rc::new(move |at| held_at(&protocol, &setup, at)))
     }
 
-    /// One whose scenario was run already.
+    /// Wraps a finished run.
     pub fn with(
         name: &'static str,
         experiment: Experiment,
@@ -55,13 +55,13 @@ impl System {
         System { name, experiment, film, kinds, sites: None, held_at }
     }
 
-    /// Its replicas stand at sites, and are drawn so.
+    /// Assigns the replicas to data centres for drawing.
     pub fn at_sites(self, sites: Sites) -> System {
         System { sites: Some(sites), ..self }
     }
 }
 
-/// The systems with all their messages, or without those that say nothing new.
+/// Returns the systems with or without their routine messages.
 #[hook]
 pub fn use_messages(systems: Rc<Vec<System>>, has_routine: bool) -> Rc<Vec<System>> {
     let with_all = |system: &System| System { film: system.film.with_routine(), ..system.clone() };
@@ -72,33 +72,33 @@ pub fn use_messages(systems: Rc<Vec<System>>, has_routine: bool) -> Rc<Vec<Syste
     .clone()
 }
 
-/// The same run, not an equal one.
+/// Compares by identity.
 impl PartialEq for System {
     fn eq(&self, other: &System) -> bool {
         self.name == other.name && Rc::ptr_eq(&self.film, &other.film)
     }
 }
 
-/// The films of systems.
+/// Returns the systems' trace indexes.
 pub fn films(systems: &[System]) -> Vec<Rc<Film>> {
     systems.iter().map(|system| system.film.clone()).collect()
 }
 
-/// When the last of them ends.
+/// Returns the end of the longest run.
 pub fn end(films: &[Rc<Film>]) -> Tick {
     films.iter().map(|film| film.end()).fold(Tick::ZERO, Tick::max)
 }
 
-/// A short name of all traces together; of one alone its own.
+/// Combines the systems' fingerprints. A single system keeps its own.
 pub fn fingerprint(systems: &[System]) -> String {
     sim::fingerprint(systems.iter().map(|system| &system.experiment))
 }
 
-/// The room above each of several pictures for its system's name: in the picture, clients may stand in every corner.
+/// Height reserved for the name above each of several clusters, because clients may occupy every corner.
 const NAME_ROOM: i32 = 24;
 
-/// Pictures side by side, or on a narrow page one below the other, to look at; `holdings` are the lines on the cards of
-/// each.
+/// Renders the clusters statically, side by side, or stacked on a narrow page. `holdings` are the lines on the
+/// replicas' cards.
 pub fn still_pictures(title: &str, systems: &[System], holdings: &[Vec<Vec<String>>], room: Room, at: Tick) -> Html {
     let size = Size::BESIDE;
     let (columns, rows) = if room.is_narrow { (1, systems.len() as i32) } else { (systems.len() as i32, 1) };

@@ -1,4 +1,4 @@
-//! The drawers that every lab on the simulator has: the run as a diagram through time, as sentences, and as steps.
+//! The tabs that every simulator lab has in replay mode: the space-time diagram, the event log and the step editor.
 
 use std::rc::Rc;
 
@@ -25,12 +25,12 @@ const LOGS: [&str; 3] = ["log", "log-2", "log-3"];
 const DIAGRAM_WIDTHS: [i32; 3] = [1_180, 560, 340];
 
 impl<C: Scripted> Scene<C> {
-    /// All drawers: the lab's own, made from `visit`, with those of all such labs before its settings.
+    /// Renders the lab's own tabs from `props`, with the shared tabs inserted before its settings tab.
     pub fn drawers<V>(&self, visit: V, panels: &Panels<V>) -> Html {
         self.drawers_of(visit, panels, &self.session.stamp())
     }
 
-    /// The same where the lab's own depend on more than the settings: `stamp` names all of it.
+    /// Like [`Self::tabs`], for tabs that depend on more than the settings. `memo_key` must cover all their inputs.
     pub fn drawers_of<V>(&self, visit: V, panels: &Panels<V>, stamp: &str) -> Html {
         let (scene, visit, report) = (Rc::new(self.clone()), Rc::new(visit), panels.report);
         let common = [
@@ -44,7 +44,7 @@ impl<C: Scripted> Scene<C> {
         self.frame.offer(all, Box::new(move || scene.link()), Box::new(move || report(&visit)))
     }
 
-    /// The query of a link to this moment of the run.
+    /// Returns the permalink query for the current playhead.
     fn link(&self) -> String {
         let mut config = self.config().clone();
         config.script_mut().at = Some(self.playhead.at);
@@ -66,7 +66,7 @@ impl<C: Scripted> Scene<C> {
         })
     }
 
-    /// The runs through time.
+    /// Renders the space-time diagrams.
     fn through_time(&self) -> Html {
         let width = DIAGRAM_WIDTHS[if self.frame.room.is_narrow { 2 } else { usize::from(self.systems.len() > 1) }];
         let diagram = |system: &System, _: &'static str| {
@@ -79,7 +79,7 @@ impl<C: Scripted> Scene<C> {
         )
     }
 
-    /// What the shapes mean, in each of several systems.
+    /// Renders each system's message legend.
     fn legends(&self) -> Html {
         let of_system =
             |system: &System| html! { <div key={system.name}><h3>{ system.name }</h3>{ legend(system.kinds) }</div> };
@@ -87,7 +87,7 @@ impl<C: Scripted> Scene<C> {
         html! { <details class="legends"><summary>{ strings::LEGEND }</summary>{ for legends }</details> }
     }
 
-    /// The runs as sentences.
+    /// Renders the event logs.
     fn logs(&self) -> Html {
         let log = |system: &System, id| {
             let name = if self.systems.len() > 1 { system.name } else { "" };
@@ -97,7 +97,7 @@ impl<C: Scripted> Scene<C> {
         panel("log-panel", strings::LOG, vec![routine(&self.systems, &self.has_routine), self.renderings(log)])
     }
 
-    /// What the replicas hold at the playhead.
+    /// Renders the replicas' stored values at the playhead.
     fn held(&self) -> Html {
         panel("held", strings::HELD, vec![self.tables()])
     }
@@ -111,7 +111,7 @@ impl<C: Scripted> Scene<C> {
         self.renderings(table)
     }
 
-    /// The steps as text.
+    /// Renders the step editor.
     fn steps(&self) -> Html {
         let session = self.session.clone();
         let on_steps = Callback::from(move |(steps, is_gesture): (Vec<Step>, bool)| {
@@ -123,7 +123,7 @@ impl<C: Scripted> Scene<C> {
         panel("steps-panel", strings::STEPS, vec![editor])
     }
 
-    /// A rendering of each system, under its name where there are several.
+    /// Renders `part` for each system, under the system's name if there are several.
     fn renderings(&self, part: impl Fn(&System, &'static str) -> Html) -> Html {
         match self.systems.as_slice() {
             [only] => part(only, LOGS[0]),
@@ -137,7 +137,7 @@ impl<C: Scripted> Scene<C> {
     }
 }
 
-/// Whether pings are shown, where there are any.
+/// Renders the "Show pings" checkbox, if any run has routine messages.
 fn routine(systems: &[System], has_routine: &UseStateHandle<bool>) -> Html {
     if !**has_routine && !systems.iter().any(|system| system.film.is_abridged()) {
         return nothing();

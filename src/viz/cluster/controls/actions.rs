@@ -1,4 +1,5 @@
-//! What can be done to a cluster at the playhead: a button for each, and the fields that say to what.
+//! The action menu of the cluster view: a button for each action available at the playhead, and fields that select its
+//! target.
 
 use faultline_model::history::{Command, Value};
 use faultline_model::ids::{Endpoint, MessageId, Word};
@@ -15,8 +16,7 @@ use crate::viz::playback::Playhead;
 use crate::viz::playback::trace_index::Film;
 use crate::viz::strings;
 
-/// An operation that clients can be told to do: the button's text, the key, and what to do with it. Without an action
-/// it writes a number that nobody has written yet.
+/// A button that sends a client operation. Without an `action`, it writes a number that has not been written yet.
 #[derive(Debug, Clone)]
 pub struct Offer {
     pub label: &'static str,
@@ -24,20 +24,20 @@ pub struct Offer {
     pub action: Option<Command>,
 }
 
-/// What can be done here besides crashes, cuts and holds.
+/// The lab-specific actions, in addition to crashes, partitions and holds.
 #[derive(Debug, Clone)]
 pub struct Offers<'a> {
     pub asks: &'a [Offer],
-    /// By how much *Slow down* slows.
+    /// The delay that *Slow down* adds.
     pub slow: Tick,
-    /// By how many microseconds *Set the clock back* does so; nothing where clocks do not matter.
+    /// The clock skew to offer, in microseconds; `None` if clocks do not matter.
     pub skew_us: Option<i64>,
 }
 
-/// A deed with the text of its button.
+/// A button label and its action.
 type Choice = (String, Action);
 
-/// The controls: what to act on, and what can be done to it at the playhead.
+/// Renders the target selector and the actions available for it at the playhead.
 pub fn actions(film: &Film, playhead: &Playhead, desk: &Desk, offers: &Offers, on_deed: &Callback<Action>) -> Html {
     let recording = film.recording();
     let state = ClusterState::on(film, playhead.at);
@@ -71,7 +71,7 @@ pub fn actions(film: &Film, playhead: &Playhead, desk: &Desk, offers: &Offers, o
     }
 }
 
-/// The number after the greatest that was ever written in the run.
+/// Returns a number greater than any written in the run.
 fn unwritten(recording: &dyn Recording) -> Value {
     let numbers = recording.operations().iter().filter_map(|operation| match operation.action {
         Command::Write(Value::Number(number)) => Some(number),
@@ -80,7 +80,7 @@ fn unwritten(recording: &dyn Recording) -> Value {
     Value::Number(numbers.max().unwrap_or(0).saturating_add(1))
 }
 
-/// By place: a button that turns into its opposite keeps the focus.
+/// Keyed by position, so that a button keeps the focus when it turns into its opposite.
 fn deed_button((place, (name, deed)): (usize, Choice), on_deed: &Callback<Action>) -> Html {
     let onclick = {
         let on_deed = on_deed.clone();
@@ -89,7 +89,7 @@ fn deed_button((place, (name, deed)): (usize, Choice), on_deed: &Callback<Action
     html! { <button key={place} type="button" {onclick}>{ name }</button> }
 }
 
-/// The list of what can be acted on, the same as can be clicked in the picture.
+/// Renders the drop-down of targets, which offers everything that is clickable in the view.
 fn subject(film: &Film, at: Tick, desk: &Desk) -> Html {
     let recording = film.recording();
     let of = |endpoint: Endpoint| (endpoint.to_string(), strings::endpoint(endpoint));
@@ -139,7 +139,7 @@ fn replica_choices(
         (0, None) => {}
         _ => choices.push((strings::RIGHT_CLOCK.to_owned(), Action::Skew(replica, 0))),
     }
-    // The client whose own replica this is, or the first.
+    // Use the client whose default replica this is, or else the first.
     let client = (0..n_clients).find(|client| client % n_replicas.max(1) == replica).unwrap_or(0);
     choices.extend(asks(client, Some(replica), offers));
     choices
@@ -216,7 +216,7 @@ fn message_choices(film: &Film, message: MessageId, state: &ClusterState, at: Ti
     vec![wait, drop, (strings::DUPLICATE.to_owned(), Action::Duplicate(message))]
 }
 
-/// How many messages can be chosen from at once.
+/// Maximum number of messages in the drop-down.
 const MESSAGES_MAX: usize = 60;
 
 fn message_field(film: &Film, message: MessageId, at: Tick, desk: &Desk) -> Html {
@@ -238,7 +238,7 @@ fn message_field(film: &Film, message: MessageId, at: Tick, desk: &Desk) -> Html
     select(strings::MESSAGE, options, &message.to_string(), on_select)
 }
 
-/// What can be done whatever is chosen.
+/// Renders the actions that do not depend on the selection.
 fn everywhere(film: &Film, state: &ClusterState, desk: &Desk, on_deed: &Callback<Action>) -> Html {
     let recording = film.recording();
     let draw = {

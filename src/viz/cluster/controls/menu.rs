@@ -1,4 +1,4 @@
-//! The menu beside what was chosen in a picture.
+//! The popup menu next to the selection in a visualisation.
 
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -11,13 +11,13 @@ const CLOSE: &str = "Close";
 #[derive(Properties, PartialEq)]
 pub struct MenuProps {
     pub desk: Desk,
-    /// Where it opens, in percent of the picture's width and height; below the picture if nowhere.
+    /// Position in percent of the visualisation's width and height; `None` places it below.
     pub place: Option<(i32, i32)>,
-    /// What can be done.
+    /// The menu's content.
     pub children: Html,
 }
 
-/// The menu; Escape closes it.
+/// The popup menu. Escape closes it.
 #[component]
 pub fn Menu(props: &MenuProps) -> Html {
     let own = use_node_ref();
@@ -25,14 +25,14 @@ pub fn Menu(props: &MenuProps) -> Html {
         let own = own.clone();
         use_effect_with(props.place, move |place| {
             if let (Some(menu), Some((x, y))) = (own.cast::<HtmlElement>(), place) {
-                // Fails for styles that cannot be changed, and these can.
+                // Fails only for read-only styles.
                 let _ = menu.style().set_property("--x", &format!("{x}%"));
                 let _ = menu.style().set_property("--y", &format!("{y}%"));
             }
         });
     }
     {
-        // Whoever opened it by keyboard goes on in it.
+        // Move keyboard focus into the menu.
         use_effect_with(props.place.is_some(), |_| browser::focus(".menu :is(select, button)"));
     }
     let close = {

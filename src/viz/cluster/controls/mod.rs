@@ -1,7 +1,8 @@
-//! What a student does to a cluster: chooses a part of it, in the picture or from a list, and then a deed.
+//! Fault-injection controls for the cluster view: the user selects a node, link or message, in the view or from a list,
+//! and then an action.
 //!
-//! A deed is a step of the scenario; the lab gives it its time. A cut is drawn by putting every endpoint on one of two
-//! sides.
+//! An action becomes a scenario step, whose time the lab assigns. A partition is drawn by assigning every endpoint to
+//! one of two sides.
 
 mod actions;
 mod menu;
@@ -14,7 +15,7 @@ pub use self::actions::{Offer, Offers, actions};
 pub use self::menu::Menu;
 pub use self::partition::{Cut, Side};
 
-/// A part of the picture.
+/// A selectable element of the cluster view.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Selected {
     Replica(u8),
@@ -23,16 +24,16 @@ pub enum Selected {
     Message(MessageId),
 }
 
-/// What is chosen, and what is being drawn.
+/// The current selection, partition draft and zoom.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct DeskState {
     pub selected: Option<Selected>,
     pub cut: Option<Cut>,
-    /// Whether the space-time diagram shows the whole run, however long.
+    /// Whether the space-time diagram shows the whole run rather than a window.
     pub is_whole: bool,
 }
 
-/// The desk: its state, and who changes it.
+/// The controls' state and the callback that updates it.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Desk {
     state: DeskState,
@@ -40,7 +41,7 @@ pub struct Desk {
 }
 
 impl Selected {
-    /// A name that [`Selected::of_name`] reads: `r0`, `c1`, `m12`, `r0-r1`.
+    /// Returns the id that [`Selection::from_name`] parses: `r0`, `c1`, `m12`, `r0-r1`.
     pub fn name(self) -> String {
         match self {
             Selected::Replica(replica) => Endpoint::Replica(replica).to_string(),
@@ -50,7 +51,7 @@ impl Selected {
         }
     }
 
-    /// What a name stands for.
+    /// Parses an id from [`Selection::name`].
     pub fn of_name(name: &str) -> Option<Selected> {
         if let Some((from, to)) = name.split_once('-') {
             return Some(Selected::Link(from.parse().ok()?, to.parse().ok()?));
@@ -72,22 +73,21 @@ impl Selected {
 }
 
 impl Desk {
-    /// One that shows this state; `on_change` hears of the next.
+    /// Creates the controls. `on_change` receives each new state.
     pub fn new(state: DeskState, on_change: Callback<DeskState>) -> Desk {
         Desk { state, on_change }
     }
 
-    /// What is chosen.
     pub fn selected(&self) -> Option<Selected> {
         self.state.selected
     }
 
-    /// The cut that is being drawn.
+    /// Returns the partition being drawn, if any.
     pub fn cut(&self) -> Option<Cut> {
         self.state.cut
     }
 
-    /// The name of somebody's place in a picture, its classes, and its side of the cut that is being drawn.
+    /// Returns a node's id, its CSS classes, and its side of the partition being drawn.
     pub fn standing(&self, endpoint: Endpoint) -> (String, Classes, &'static str) {
         let selected = match endpoint {
             Endpoint::Replica(replica) => Selected::Replica(replica),
@@ -102,12 +102,12 @@ impl Desk {
         (selected.name(), classes!("node", is_selected.then_some("selected"), side_class), side)
     }
 
-    /// Whether the space-time diagram shows the whole run.
+    /// Returns whether the space-time diagram shows the whole run.
     pub fn is_whole(&self) -> bool {
         self.state.is_whole
     }
 
-    /// Chooses a part, or moves an endpoint to the other side of the cut that is being drawn.
+    /// Selects an element or, while a partition is being drawn, moves an endpoint to the other side.
     pub fn pick(&self, selected: Selected) {
         match (self.state.cut, selected.endpoint()) {
             (Some(cut), Some(endpoint)) => self.set_cut(Some(cut.toggled(endpoint))),
@@ -116,17 +116,17 @@ impl Desk {
         }
     }
 
-    /// Chooses nothing.
+    /// Clears the selection.
     pub fn unpick(&self) {
         self.change(|state| state.selected = None);
     }
 
-    /// Starts, changes or ends the drawing of a cut.
+    /// Starts, updates or ends drawing a partition.
     pub fn set_cut(&self, cut: Option<Cut>) {
         self.change(|state| state.cut = cut);
     }
 
-    /// Shows the whole run, or what is near the playhead.
+    /// Switches between the whole run and a window around the playhead.
     pub fn set_whole(&self, is_whole: bool) {
         self.change(|state| state.is_whole = is_whole);
     }

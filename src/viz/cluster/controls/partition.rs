@@ -1,4 +1,4 @@
-//! A cut that is being drawn: every endpoint stands on one of two sides.
+//! The partition editor, in which every endpoint is assigned to one of two sides.
 
 use faultline_model::ids::{CLIENTS_MAX, Endpoint};
 use faultline_model::scenario::{Action, Links};
@@ -9,27 +9,28 @@ use crate::ui::widgets::hint;
 use crate::viz::cluster::layout::Place;
 use crate::viz::strings;
 
-/// A side of a cut.
+/// A side of a partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Side {
     A,
     B,
 }
 
-/// A cut that is being drawn: who stands on side B, a bit an endpoint; all others stand on side A.
+/// A partition that is being drawn.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Cut {
+    /// One bit per endpoint on side B. All others are on side A.
     on_b: u64,
     pub is_one_way: bool,
-    /// The line that was drawn through the picture, while the sides are those that it makes.
+    /// The line that the user drew, as long as it still determines the sides.
     pub line: Option<Line>,
 }
 
-/// A line in a picture's units.
+/// A line segment in SVG units.
 pub type Line = [(i32, i32); 2];
 
 impl Cut {
-    /// A first proposal: the smaller half of the replicas, the last ones, with the clients that use them.
+    /// Returns the default partition: the last minority of the replicas, with their clients.
     pub fn proposed(n_replicas: u8, n_clients: u8) -> Cut {
         let n_apart = n_replicas / 2;
         let is_apart = |replica: u8| replica >= n_replicas - n_apart;
@@ -46,12 +47,12 @@ impl Cut {
         cut
     }
 
-    /// With an endpoint on the other side.
+    /// Moves an endpoint to the other side.
     pub fn toggled(self, endpoint: Endpoint) -> Cut {
         Cut { on_b: self.on_b ^ 1 << endpoint.index(), line: None, ..self }
     }
 
-    /// With the sides that a line makes; the first place is on side A.
+    /// Assigns the sides by a line. The first node is on side A.
     pub fn along(self, line: Line, places: &[Place]) -> Cut {
         let [(x0, y0), (x1, y1)] = line;
         let is_left = |place: &Place| {
@@ -63,12 +64,12 @@ impl Cut {
         Cut { on_b: others.fold(0, |on_b, place| on_b | 1 << place.endpoint.index()), line: Some(line), ..self }
     }
 
-    /// Where an endpoint stands.
+    /// Returns an endpoint's side.
     pub fn side_of(self, endpoint: Endpoint) -> Option<Side> {
         Some(if self.on_b >> endpoint.index() & 1 == 1 { Side::B } else { Side::A })
     }
 
-    /// The links that the cut cuts; none while a side is empty.
+    /// Returns the links that the partition cuts, or `None` if a side is empty.
     pub fn links(self, n_replicas: u8, n_clients: u8) -> Option<Links> {
         let of_side = |side| endpoints(n_replicas, n_clients).filter(move |it| self.side_of(*it) == Some(side));
         let (a, b): (Vec<Endpoint>, Vec<Endpoint>) = (of_side(Side::A).collect(), of_side(Side::B).collect());
@@ -80,12 +81,12 @@ impl Cut {
     }
 }
 
-/// All endpoints of a cluster.
+/// Returns all endpoints of a cluster.
 pub fn endpoints(n_replicas: u8, n_clients: u8) -> impl Iterator<Item = Endpoint> {
     (0..n_replicas).map(Endpoint::Replica).chain((0..n_clients.min(CLIENTS_MAX)).map(Endpoint::Client))
 }
 
-/// Every endpoint with its side, and the deed.
+/// Renders each endpoint's side, and the buttons that apply or cancel the partition.
 pub fn cut_editor(cut: Cut, (n_replicas, n_clients): (u8, u8), desk: &Desk, on_deed: &Callback<Action>) -> Html {
     let sides = endpoints(n_replicas, n_clients).map(|endpoint| side_toggle(endpoint, cut, desk));
     let set = |next: Option<Cut>| {

@@ -1,11 +1,12 @@
-//! Faultline: a playground for reliable distributed systems that runs in the browser.
+//! Faultline: an interactive, in-browser playground for learning about reliable distributed systems.
 //!
 //! ```text
-//! link ⇄ Scenario ──run──▶ Run ──▶ view-model ──▶ SVG and sentences
+//! URL query ⇄ config ──run──▶ trace ──▶ view model ──▶ SVG and text
 //! ```
 //!
-//! Inputs are the state: what a link says is all that a result depends on. The knowledge lives in `faultline-model`,
-//! the words in `content/`; here are the pages, the labs and the parts they share. ARCHITECTURE.md is the map.
+//! The URL is the state: its query string holds every input that a result depends on. The simulator and maths live in
+//! `faultline-model` and the course text in `content/`. This crate has the pages, the labs and their shared components.
+//! See ARCHITECTURE.md for a code map.
 
 pub mod app;
 pub mod content;

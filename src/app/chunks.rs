@@ -1,11 +1,17 @@
-//! The parts of the program: code that is fetched when a page first needs it.
+//! Code splitting: the wasm chunks, and which route lazy-loads which.
 //!
-//! The released program is cut at the functions that [`wasm_split`] marks. The main module has the frame around the
-//! pages and what all parts use; each lab and each kind of page is a part of its own, so that a new lab makes no other
-//! page heavier. A part gives the function that draws its pages.
+//! Release builds split the wasm bundle at the functions marked with [`wasm_split`]. The main module holds the app
+//! shell and the code that all chunks share. Each lab and each group of pages is a chunk of its own, so adding a lab
+//! makes no other page heavier. A chunk exports the function that renders its pages. A lab's chunk holds only its
+//! visualisation and story; the rest is in further chunks (see `ui::lazy`).
 //!
-//! Without the feature `split` nothing is cut and every part is there at once: natively, in tests, and under
-//! `trunk serve`.
+//! Without the `split` feature, the same code is one module and every chunk counts as loaded: natively, in tests, and
+//! under `cargo xtask serve` and `trunk serve`.
+//!
+//! The splitter emits a module for every set of chunks that share code, some two thousand in all. xtask merges them
+//! into a few files and compresses those itself, since many hosts would not. `wasm_split_helpers` calls itself a
+//! prototype, so its version is pinned. If a new compiler breaks it, `cargo xtask build --in-one-piece` still builds
+//! the whole site without compiling the splitter, at the cost of larger first loads.
 //!
 //! [`wasm_split`]: https://docs.rs/wasm_split_helpers
 
@@ -15,44 +21,44 @@ use crate::labs;
 use crate::pages;
 use crate::platform::route::Route;
 
-/// The code of a part: what draws its pages.
+/// The render function that a chunk exports.
 #[derive(Clone, Copy)]
 enum Code {
-    /// Draws a page; none where its texts are not there.
+    /// Renders a page. Returns `None` if its text bundles are not loaded.
     Pages(fn(&Route) -> Option<Html>),
-    /// Draws the interactive part of a lab.
+    /// Renders a lab's interactive view.
     Lab(fn() -> Html),
 }
 
-/// A part of the program.
+/// A lazily loaded chunk of the wasm bundle.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Part {
-    /// The home page, with the run that it begins with.
+    /// The home page and its demo run.
     Opening,
-    /// Topics, glossary, corrections and search.
+    /// Topics, glossary, myths and search.
     Reading,
-    /// The cards, each time that they are asked.
+    /// Flashcards.
     Studying,
-    /// The evening before an interview, with its runs.
+    /// Interview preparation, including its runs.
     Tonight,
-    /// What is kept of the answers.
+    /// The progress page.
     Progress,
-    /// Exams, and practice with numbers.
+    /// Exams and numeric practice.
     Examining,
-    /// A service by numbers of the reader's own.
+    /// The capacity calculator.
     Service,
-    /// Decks of the reader's own, with the parser of their files.
+    /// User decks, including the import parsers.
     OwnDecks,
-    /// What teachers take along.
+    /// Pages for teachers.
     Teaching,
-    /// Where readers write what a server does, and play runs of their own.
+    /// The protocol editor and the player for recorded runs.
     Writing,
-    /// The lab of that id.
+    /// The lab with this id.
     Lab(&'static str),
 }
 
 impl Part {
-    /// The part that draws a page.
+    /// Returns the chunk that renders a route.
     pub fn of(route: &Route) -> Part {
         match route {
             Route::Lab(lab) => Part::Lab(lab.id),
@@ -69,7 +75,7 @@ impl Part {
         }
     }
 
-    /// The name of the part in the released program: the build finds its files by it.
+    /// Returns the chunk's `#[wasm_split]` name, which the build uses to find its files.
     pub fn name(self) -> &'static str {
         match self {
             Part::Opening => "opening",
@@ -86,21 +92,20 @@ impl Part {
         }
     }
 
-    /// Whether the part is there.
     pub fn is_here(self) -> bool {
         code::of(self).is_some()
     }
 
-    /// Fetches the part, unless it is there.
+    /// Loads the chunk unless it is already loaded.
     ///
     /// # Errors
-    /// Why it did not come, as the end of a sentence.
+    /// Returns the reason as a clause to end an error message with.
     pub async fn fetch(self) -> Result<(), String> {
         if self.is_here() { Ok(()) } else { code::fetch(self).await }
     }
 }
 
-/// The page at a route, if its part of the program and its texts are there.
+/// Renders the page for a route, or returns `None` if its chunk or text bundles are not loaded.
 pub fn page(route: &Route) -> Option<Html> {
     match (code::of(Part::of(route))?, route) {
         (Code::Lab(view), Route::Lab(lab)) => Some(pages::lab_page(lab, view)),
@@ -109,7 +114,7 @@ pub fn page(route: &Route) -> Option<Html> {
     }
 }
 
-/// The parts as they are without cuts.
+/// Unsplit build: every chunk is always available.
 #[cfg(not(feature = "split"))]
 mod code {
     use super::*;
@@ -135,7 +140,7 @@ mod code {
     }
 }
 
-/// The parts that are cut off the main module, and which of them have come.
+/// Split build: loads chunks on demand and records which are loaded.
 #[cfg(feature = "split")]
 mod code {
     use std::cell::RefCell;
@@ -157,7 +162,7 @@ mod code {
     }
 
     pub async fn fetch(part: Part) -> Result<(), String> {
-        // Boxed, so that waiting for one part is not as large as waiting for all.
+        // Boxed, so that this future does not embed the futures of all chunks.
         let view: Fetched<View> = match part {
             Part::Opening => Box::pin(opening()),
             Part::Reading => Box::pin(reading()),

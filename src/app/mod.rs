@@ -1,7 +1,7 @@
-//! The frame around every page: skip link, header, the page, footer; and the router.
+//! The app shell (skip link, header, page, footer) and the client-side router.
 //!
-//! The router is our own and small, because the usual one panics on some fragments and wants a base path known at build
-//! time. The same component renders in the browser and, natively, into the site's HTML files.
+//! The router is hand-written because `yew-router` panics on some URL fragments and needs the base path at build time.
+//! The same component renders in the browser and, natively, into the prerendered HTML files.
 
 pub mod chunks;
 pub(crate) mod route_deps;
@@ -28,20 +28,20 @@ use crate::ui::theme::use_theme_choice;
 #[derive(Properties, PartialEq)]
 pub struct AppProps {
     pub root: Root,
-    /// The page to start with.
+    /// The initial location.
     pub location: Location,
 }
 
-/// How long the page that is left stays while the next one is fetched, in milliseconds. Most pages are there by then,
-/// so nothing flickers; the others say that they are being fetched.
+/// How long the previous page stays on screen while the next one loads, in milliseconds. Most pages load within this
+/// time, which avoids flicker; slower ones show a loading message.
 const PATIENCE_MS: u32 = 300;
 
-/// The root element has it from a press of a link until another page is on screen; the style sheet looks at it.
+/// Attribute set on the root element while a navigation is pending. Used by the style sheet.
 const MOVING: &str = "data-moving";
-/// How long a page rests after scrolling before its place is remembered, in milliseconds.
+/// Debounce interval for saving the scroll position, in milliseconds.
 const SCROLL_REST_MS: u32 = 200;
 
-/// The whole application.
+/// The root component.
 #[component]
 pub fn App(props: &AppProps) -> Html {
     let site = use_router(props);
@@ -57,14 +57,15 @@ pub fn App(props: &AppProps) -> Html {
     }
 }
 
-/// A fragment link would enter the history and, on some hosts, reload the page: the focus is all that should move.
+/// Moves the focus to `<main>`. Following the fragment link would add a history entry and, on some hosts, reload the
+/// page.
 fn skip_to_main(event: MouseEvent) {
     event.prevent_default();
     browser::focus("#main");
     browser::scroll_to("main");
 }
 
-/// The visitor's place, and how many moves led there.
+/// The current location and the navigation that led to it.
 #[derive(Clone, PartialEq)]
 struct Place {
     location: Location,
@@ -72,16 +73,16 @@ struct Place {
     n_moves: u32,
 }
 
-/// Counts the moves, apart from the place: callbacks can be older than the last rendering.
+/// Navigation counters. Kept outside [`RouterState`] because callbacks may be older than the last render.
 #[derive(Default)]
 struct Moves {
     asked: Cell<u32>,
-    /// The last of them whose page is on screen.
+    /// The last navigation whose page is on screen.
     landed: Cell<u32>,
 }
 
 impl Moves {
-    /// Whether another page than the one on screen was asked for.
+    /// Returns whether a navigation was requested but is not on screen yet.
     fn is_under_way(&self) -> bool {
         self.asked != self.landed
     }
@@ -117,7 +118,7 @@ fn use_router(props: &AppProps) -> Site {
         use_memo((place.location.route.clone(), place.n_moves), move |(route, n_moves)| {
             let (route, n_moves) = (route.clone(), *n_moves);
             Callback::from(move |query: String| {
-                // The address may be that of the next page already.
+                // The URL may already be that of the next page.
                 if moves.is_under_way() {
                     return;
                 }
@@ -141,7 +142,7 @@ fn use_router(props: &AppProps) -> Site {
     }
 }
 
-/// Puts a page on the screen, as soon as it is there or after [`PATIENCE_MS`].
+/// Shows a page once its dependencies have loaded, or after [`LOADING_DELAY_MS`] at the latest.
 fn arrive(place: &UseStateSetter<Place>, moves: &Rc<Moves>, location: Location, arrival: Arrival) {
     let n_moves = moves.asked.get() + 1;
     moves.asked.set(n_moves);
@@ -161,13 +162,13 @@ fn arrive(place: &UseStateSetter<Place>, moves: &Rc<Moves>, location: Location, 
     browser::set_root_attribute(MOVING, Some(""));
     Timeout::new(PATIENCE_MS, land.clone()).forget();
     spawn_local(async move {
-        // Where it fails the page itself says so, and offers another attempt.
+        // On failure, the page itself shows the error and a retry button.
         let _ = needs.fetch().await;
         land();
     });
 }
 
-/// Follows the browser back and forward, and remembers how far each page is scrolled.
+/// Handles back and forward navigation, and saves each page's scroll position.
 #[hook]
 fn use_history(root: &Root, moves: &Rc<Moves>, arrive: impl Fn(Location, Arrival) + 'static) {
     let (root, moves) = (root.clone(), moves.clone());
@@ -181,7 +182,7 @@ fn use_history(root: &Root, moves: &Rc<Moves>, arrive: impl Fn(Location, Arrival
         let rest = RefCell::new(None);
         let scroll = EventListener::new(&window, "scroll", move |_| {
             let moves = moves.clone();
-            // Each scrolling ends the wait that the one before began.
+            // Debounce: replacing the timeout cancels the previous one.
             rest.replace(Some(Timeout::new(SCROLL_REST_MS, move || {
                 if !moves.is_under_way() {
                     browser::remember_scroll();
@@ -241,7 +242,7 @@ struct PageProps {
     route: Route,
 }
 
-/// The page at a route, or what is said until it is there. Its key makes a page start anew when the route changes.
+/// The page for a route, or a loading placeholder. It is keyed by path, so it remounts when the route changes.
 #[component]
 fn Page(props: &PageProps) -> Html {
     let route = &props.route;
@@ -257,7 +258,7 @@ fn Page(props: &PageProps) -> Html {
             Arrival::Here if has_come => browser::focus_if_lost("h1"),
             Arrival::Here => {}
             _ if *n_moves == 0 => {}
-            // The heading of the page that waited is gone: whoever stood on it stands on the page's own.
+            // The placeholder's heading is gone. If it had the focus, move the focus to the page's heading.
             Arrival::Link => {
                 browser::scroll_to_asked();
                 if has_come { browser::focus_if_lost("h1") } else { browser::focus("h1") }
@@ -268,7 +269,7 @@ fn Page(props: &PageProps) -> Html {
     html! { <div key={route.path()}>{ page.unwrap_or_else(|| waiting(route, &loading)) }</div> }
 }
 
-/// What stands in the place of a page that is not there yet.
+/// Renders the placeholder for a page that is still loading.
 fn waiting(route: &Route, loading: &Loading) -> Html {
     html! {
         <div class="page">

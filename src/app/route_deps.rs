@@ -1,5 +1,7 @@
-//! What a page needs: its part of the program and its texts. What it shows is fetched at once. Once it stands, what the
-//! next page will probably show follows.
+//! Route dependencies (wasm chunk, text bundles, story) and prefetching.
+//!
+//! A page requests its text bundles in parallel with its chunk. Once it has been open for a moment, it prefetches the
+//! dependencies of the pages that the user is likely to open next.
 
 use gloo::timers::callback::Timeout;
 use yew::platform::spawn_local;
@@ -11,35 +13,33 @@ use crate::platform::loader::{Asked, Loading, use_fetching};
 use crate::platform::route::Route;
 use crate::platform::{browser, embed};
 
-/// How long a page stands before it fetches what the next one may need, in milliseconds.
+/// Delay before a page prefetches likely next pages, in milliseconds.
 const IDLE_MS: u32 = 3_000;
 
-/// What has to be there before something is shown.
+/// The resources that must be loaded before a route can render.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Needs {
     part: Part,
     packs: Vec<Pack>,
-    /// The lab whose story it shows.
+    /// The lab whose story the page shows.
     story: Option<&'static str>,
 }
 
 impl Needs {
-    /// Of a page.
     pub fn of(route: &Route) -> Needs {
         let story = if let Route::Lab(lab) = route { Some(lab.id) } else { None };
         Needs { part: Part::of(route), packs: packs(route), story }
     }
 
-    /// Whether all of it is there.
     pub fn are_met(&self) -> bool {
         let has_story = self.story.is_none_or(|lab| content::story(lab).is_some());
         has_story && self.part.is_here() && self.packs.iter().all(|pack| pack.texts().is_some())
     }
 
-    /// Fetches what is missing, side by side.
+    /// Fetches the missing resources in parallel.
     ///
     /// # Errors
-    /// What went wrong first, as the end of a sentence.
+    /// Returns the first failure as a clause to end an error message with.
     pub async fn fetch(self) -> Result<(), String> {
         let texts = Asked::new(self.packs, self.story)?;
         self.part.fetch().await?;
@@ -47,18 +47,18 @@ impl Needs {
     }
 }
 
-/// The texts that a page shows, which are fetched apart from the program.
+/// Returns the text bundles that a route needs for its first render.
 pub fn packs(route: &Route) -> Vec<Pack> {
     match route {
-        // The other pages fetch what they turn out to need, and the search what would be most of its page, once they
-        // stand.
+        // These pages fetch their bundles after mounting, as needed. For search, the bundles would be most of the
+        // page's size.
         Route::Home | Route::Lab(_) | Route::Search | Route::NotFound(_) => Vec::new(),
         Route::Progress | Route::Exam | Route::Practice | Route::Deck | Route::Service => Vec::new(),
         Route::Write | Route::Play => Vec::new(),
         Route::Teachers | Route::Class | Route::Builder | Route::Embedding => Vec::new(),
         Route::Topic(topic) => vec![Pack::Concept(topic)],
         Route::TopicCards(topic) => vec![Pack::Cards(topic)],
-        // A first visit starts with the first topic; cards of others come when their turn does.
+        // A first visit starts with the first topic. Other topics' cards are fetched when they come up.
         Route::Study | Route::Cards => content::open_topics().take(1).map(Pack::Cards).collect(),
         Route::Tonight => vec![Pack::Tonight],
         Route::Glossary => vec![Pack::Glossary],
@@ -66,15 +66,15 @@ pub fn packs(route: &Route) -> Vec<Pack> {
     }
 }
 
-/// Fetches what a page needs, and renders anew when it is there.
+/// Loads a route's dependencies and re-renders when they arrive.
 #[hook]
 pub fn use_page(route: &Route) -> Loading {
     let needs = Needs::of(route);
     use_fetching(needs.clone(), needs.are_met(), move || Box::pin(needs.fetch()))
 }
 
-/// Fetches what the next page may need once a page has stood for a moment. A frame stays on its page, and a reader who
-/// saves data fetches nothing in advance.
+/// Prefetches likely next pages after [`PREFETCH_DELAY_MS`]. Skipped in embeds, which never navigate, and when
+/// Save-Data is on.
 #[hook]
 pub fn use_next(route: &Route) {
     use_effect_with(route.clone(), |route| {
@@ -85,17 +85,16 @@ pub fn use_next(route: &Route) {
     });
 }
 
-/// One after another, so that whatever the visitor asks for meanwhile comes first.
+/// Prefetches sequentially, so that the user's own requests are not delayed.
 async fn fetch_next(route: Route) {
     for next in next(&route) {
         if Needs::of(&next).fetch().await.is_err() {
-            return; // asked for again by the page itself
+            return; // the page will retry when it is opened
         }
     }
 }
 
-/// Where readers probably go from a page: to the lesson, the labs and the cards of its topic, and from a lab to the one
-/// that follows it.
+/// Returns the routes likely to be opened next: the topic's lesson, labs and cards, and the following lab.
 fn next(route: &Route) -> Vec<Route> {
     let topic = match route {
         Route::Topic(topic) | Route::TopicCards(topic) => Some(*topic),

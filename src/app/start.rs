@@ -1,4 +1,4 @@
-//! Takes over the prerendered page, and says so in the page if something goes wrong.
+//! Browser entry point: mounts the app over the prerendered HTML and installs the panic handler.
 
 use std::panic;
 
@@ -13,11 +13,13 @@ use crate::platform::embed;
 use crate::platform::navigation::{Location, Root, current_location};
 use crate::platform::route::Route;
 
-/// Starts the program in the page's `#app`. The prerendered page stays until everything is there that the page needs;
-/// if that does not come, the page says so itself.
+/// Mounts the app in `#app`, replacing the prerendered HTML (there is no hydration).
+///
+/// The prerendered page stays until the route's dependencies have loaded. If loading fails, the mounted page shows the
+/// error.
 ///
 /// # Panics
-/// If the page is not ours: it has no `#app`.
+/// If the document has no `#app` element.
 pub fn start() {
     panic::set_hook(Box::new(show_panic));
     fix_addresses();
@@ -34,26 +36,27 @@ pub fn start() {
     });
 }
 
-/// What the addresses of all pages begin with.
+/// Returns the prefix shared by all page URLs.
 fn root_of(root: &web_sys::Url) -> String {
     if root.href().ends_with(browser::FRAGMENT) { browser::FRAGMENT.to_owned() } else { root.pathname() }
 }
 
-/// Fixes the addresses that the page names relative to itself: pages will change the address without being loaded.
+/// Resolves the document's relative URLs once, because client-side navigation changes the base URL.
 fn fix_addresses() {
     for attribute in ["data-root", "data-words"] {
         if let Some(url) = browser::named_address(attribute) {
             browser::set_root_attribute(attribute, Some(&url.href()));
         }
     }
-    // Chromium asks for the icon again, by its relative address, whenever the page's own address changes.
+    // Chromium refetches the icon by its relative URL whenever the page URL changes.
     let icon = browser::document().and_then(|document| document.query_selector("link[rel=icon]").ok()?);
     if let Some(icon) = icon.and_then(|icon| icon.dyn_into::<web_sys::HtmlLinkElement>().ok()) {
         icon.set_href(&icon.href());
     }
 }
 
-/// A panic ends the program but not the page: what happened, the link that shows it again, and a way to go on.
+/// Panic hook. The wasm app is dead but the DOM is not, so it shows the message, a URL that reproduces the panic, and a
+/// way to recover.
 fn show_panic(info: &panic::PanicHookInfo<'_>) {
     web_sys::console::error_1(&JsValue::from_str(&info.to_string()));
     let _ = write_panic(&info.to_string());
@@ -71,7 +74,7 @@ fn write_panic(message: &str) -> Option<()> {
         Some(element)
     };
     let (page, query) = browser::address()?;
-    // The link follows an edit a moment later; the newest one is what broke.
+    // The URL lags behind edits, and the latest edit is the one that panicked.
     let query = newest_query().map_or(query, |query| format!("?{query}"));
     let address = browser::absolute(&format!("{page}{query}"));
     let panel = document.create_element("section").ok()?;
@@ -82,7 +85,7 @@ fn write_panic(message: &str) -> Option<()> {
     let link = add(&add(&panel, "p", "")?, "a", &address)?;
     link.set_attribute("href", &address).ok()?;
     add(&panel, "pre", message)?;
-    // A link and not a button: a button would need the program that has just ended.
+    // A link, because a button's handler would need the wasm app that has just panicked.
     let reload = add(&panel, "a", "Reload this page")?;
     reload.set_attribute("href", &address).ok()?;
     reload.set_class_name("button primary");

@@ -1,4 +1,7 @@
-//! The words: files of texts, which a browser fetches when a page needs them, and what is found in them.
+//! Text bundles: files of course text that the browser fetches on demand, and lookups in the loaded ones.
+//!
+//! The build script validates the authors' files in `content/` and packs them, one bundle for each topic's lesson and
+//! one for its cards. `app::route_deps` lists the bundles that each route needs.
 
 use std::sync::Mutex;
 
@@ -6,34 +9,34 @@ use std::sync::Mutex;
 use super::PACKED;
 use super::{Card, Distractor, Inline, Line, Misconception, Term, Texts, Topic, held, open_topics, quoted};
 
-/// A part of the words: a file, with all that pages of one kind show.
+/// Identifies a text bundle: one file with all the text for one kind of page.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Pack {
-    /// A topic's concept and doubts.
+    /// A topic's lesson and myths.
     Concept(&'static Topic),
     /// A topic's cards.
     Cards(&'static Topic),
-    /// Every doubt.
+    /// All myths.
     Doubts,
-    /// Every term.
+    /// All glossary terms.
     Glossary,
-    /// The questions of all cards, and the names of the beliefs behind wrong choices.
+    /// All card prompts, misconception names and search keywords.
     Lists,
-    /// The cards that are asked most in interviews.
+    /// The cards that come up most often in interviews.
     Tonight,
 }
 
-/// The texts that are there.
+/// The loaded bundles.
 pub static TEXTS: Mutex<Vec<(Pack, &'static Texts)>> = Mutex::new(Vec::new());
 
 impl Pack {
-    /// Every part, in teaching order.
+    /// Returns every bundle, in teaching order.
     pub fn all() -> Vec<Pack> {
         let of_topics = open_topics().flat_map(|topic| [Pack::Concept(topic), Pack::Cards(topic)]);
         of_topics.chain([Pack::Doubts, Pack::Glossary, Pack::Lists, Pack::Tonight]).collect()
     }
 
-    /// The name of its file, without the ending.
+    /// Returns the bundle's file name without its extension.
     pub fn name(self) -> String {
         match self {
             Pack::Concept(topic) => format!("concept-{}", topic.id),
@@ -45,7 +48,7 @@ impl Pack {
         }
     }
 
-    /// Its texts, if they are there; natively they always are.
+    /// Returns the bundle's contents if it is loaded. In native builds it always is.
     pub fn texts(self) -> Option<&'static Texts> {
         let find = || held(&TEXTS).iter().find(|(part, _)| *part == self).map(|(_, texts)| *texts);
         #[cfg(any(feature = "texts", not(target_arch = "wasm32")))]
@@ -57,65 +60,65 @@ impl Pack {
         find()
     }
 
-    /// Takes in the part's file.
+    /// Decodes the bundle's file and registers it as loaded.
     ///
     /// # Errors
-    /// The file is not whole, or belongs to another version of the program.
+    /// Fails if the file is truncated or belongs to another version of the app.
     pub fn take(self, bytes: &[u8]) -> Result<(), String> {
         let texts = Texts::unpack(bytes).ok_or("the file of texts does not fit this version of the page; reload it")?;
-        // A page shows them for as long as it is open.
+        // Leaked: the text is needed for the lifetime of the page.
         held(&TEXTS).push((self, Box::leak(Box::new(texts))));
         Ok(())
     }
 }
 
-/// The questions of all cards, in teaching order, if they are there.
+/// Returns all card prompts in teaching order, or nothing if they are not loaded.
 pub fn prompts() -> &'static [Line] {
     Pack::Lists.texts().map_or(&[], |texts| &texts.prompts)
 }
 
-/// The names of the beliefs behind wrong choices, if they are there.
+/// Returns the names of all misconceptions, or nothing if they are not loaded.
 pub fn beliefs() -> &'static [Line] {
     Pack::Lists.texts().map_or(&[], |texts| &texts.beliefs)
 }
 
-/// What people type when they look for a lab or a card, by its id, if that is there.
+/// Returns the search keywords of labs and cards by id, or nothing if they are not loaded.
 pub fn finds() -> &'static [Line] {
     Pack::Lists.texts().map_or(&[], |texts| &texts.finds)
 }
 
-/// Every term, if they are there.
+/// Returns all glossary terms, or nothing if they are not loaded.
 pub fn terms() -> &'static [Term] {
     Pack::Glossary.texts().map_or(&[], |texts| &texts.terms)
 }
 
-/// The card of that id, from whatever texts are there.
+/// Looks up a card in the loaded bundles.
 pub fn card(id: &str) -> Option<&'static Card> {
     held(&TEXTS).iter().find_map(|(_, texts)| texts.cards.iter().find(|card| card.id == id))
 }
 
-/// The term of that id, from whatever texts are there.
+/// Looks up a glossary term in the loaded bundles.
 pub fn term(id: &str) -> Option<&'static Term> {
     held(&TEXTS).iter().find_map(|(_, texts)| texts.terms.iter().find(|term| term.id == id))
 }
 
-/// What somebody reads who chose wrongly.
+/// Feedback for a wrong choice.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Note<'a> {
-    /// The belief behind the choice; empty if it has no name.
+    /// The name of the misconception behind the choice, or empty.
     pub belief: &'a str,
-    /// Why the choice is wrong.
+    /// The explanation of why the choice is wrong.
     pub because: &'a [Inline],
 }
 
 impl Note<'_> {
-    /// The belief in quotation marks, with a space behind it; nothing for none.
+    /// Returns the misconception in quotation marks with a trailing space, or an empty string.
     pub fn quoted(&self) -> String {
         quoted(self.belief)
     }
 }
 
-/// What is said of a wrong choice; none if nothing is known of it.
+/// Returns the feedback for a distractor, if there is any.
 pub fn note_on(wrong: &Distractor) -> Option<Note<'_>> {
     let belief = misconception(&wrong.misconception);
     let name = belief.map_or("", |belief| &belief.name);
@@ -125,7 +128,7 @@ pub fn note_on(wrong: &Distractor) -> Option<Note<'_>> {
     (!name.is_empty() || !because.is_empty()).then_some(note)
 }
 
-/// The belief of that id, from whatever texts are there.
+/// Looks up a misconception in the loaded bundles.
 fn misconception(id: &str) -> Option<&'static Misconception> {
     held(&TEXTS).iter().find_map(|(_, texts)| texts.misconceptions.iter().find(|belief| belief.id == id))
 }

@@ -1,4 +1,4 @@
-//! What each lab asks its visitors: presets to predict, and challenges to reach.
+//! Each lab's exercises: presets (predict the outcome) and challenges (reach a goal).
 
 use std::sync::Mutex;
 
@@ -6,7 +6,7 @@ use super::held;
 #[cfg(any(feature = "texts", not(target_arch = "wasm32")))]
 use super::{LESSONS, is_prerendering};
 
-/// A state of a lab that proves a point, with a prediction to make first.
+/// A lab configuration that demonstrates a point, with a prediction question to answer first.
 #[derive(Debug, PartialEq)]
 pub struct Preset {
     pub id: &'static str,
@@ -16,26 +16,26 @@ pub struct Preset {
     pub question: &'static str,
     pub choices: Vec<&'static str>,
     pub correct: usize,
-    /// The sentence that it breaks, if it breaks one.
+    /// The misconception that the preset refutes, or empty.
     pub belief: &'static str,
-    /// The lab's link query, readable and not percent-encoded.
+    /// The lab's query string, not percent-encoded.
     pub scenario: &'static str,
 }
 
-/// A goal that the lab's page marks.
+/// A goal that the lab page checks automatically.
 #[derive(Debug, PartialEq)]
 pub struct Challenge {
     pub id: &'static str,
     pub lab: &'static str,
     pub title: &'static str,
     pub goal: &'static str,
-    /// Where it starts, as a link query.
+    /// The starting configuration, as a query string.
     pub start: &'static str,
-    /// The lab's own conditions, by name.
+    /// Lab-specific success conditions, as name and value.
     pub conditions: Vec<(&'static str, &'static str)>,
 }
 
-/// What a lab asks its visitors to predict and to reach.
+/// A lab's presets and challenges.
 #[derive(Debug)]
 pub struct Lessons {
     pub lab: &'static str,
@@ -44,7 +44,7 @@ pub struct Lessons {
 }
 
 impl Lessons {
-    /// Reads the lines that the build step wrote; one that is none of them is left out.
+    /// Parses the tab-separated lines written by the build script.
     pub fn read(lab: &'static str, lines: &'static str) -> Lessons {
         let mut lessons = Lessons { lab, presets: Vec::new(), challenges: Vec::new() };
         for line in lines.lines() {
@@ -77,7 +77,7 @@ impl Lessons {
     }
 }
 
-/// What a lab asks its visitors, if that is there; natively it is, unless it is left out.
+/// Returns a lab's exercises if they are loaded. In native builds they always are, except while prerendering.
 pub fn lessons(lab: &str) -> Option<&'static Lessons> {
     let find = || held(&TAKEN_LESSONS).iter().copied().find(|lessons| lessons.lab == lab);
     #[cfg(any(feature = "texts", not(target_arch = "wasm32")))]
@@ -88,20 +88,20 @@ pub fn lessons(lab: &str) -> Option<&'static Lessons> {
     find()
 }
 
-/// Takes in the lessons of a lab, as lines.
+/// Parses a lab's exercises and registers them as loaded.
 pub fn take_lessons(lab: &'static str, lines: &'static str) {
-    // The page shows them for as long as it is open.
+    // Leaked: they are needed for the lifetime of the page.
     held(&TAKEN_LESSONS).push(Box::leak(Box::new(Lessons::read(lab, lines))));
 }
 
 static TAKEN_LESSONS: Mutex<Vec<&'static Lessons>> = Mutex::new(Vec::new());
 
-/// The presets of a lab, in teaching order, if they are there.
+/// Returns a lab's presets in teaching order, or nothing if they are not loaded.
 pub fn presets_of(lab: &str) -> &'static [Preset] {
     lessons(lab).map_or(&[], |lessons| &lessons.presets)
 }
 
-/// The challenges of a lab, easiest first, if they are there.
+/// Returns a lab's challenges, easiest first, or nothing if they are not loaded.
 pub fn challenges_of(lab: &str) -> &'static [Challenge] {
     lessons(lab).map_or(&[], |lessons| &lessons.challenges)
 }

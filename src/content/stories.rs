@@ -1,4 +1,5 @@
-//! What each lab opens with: a story of a few steps. A question of a lab can be told in the same way.
+//! Story data: the guided steps that each lab opens with, written in `content/<topic>/stories.toml`. A preset can also
+//! be presented as a story.
 
 use std::sync::Mutex;
 
@@ -8,29 +9,29 @@ use faultline_model::tick::Tick;
 use super::STORIES;
 use super::{Preset, held};
 
-/// A step of a story: a sentence, a run, and the button that leads on; or a question about the next step's run.
+/// A story step: either a caption with a run and a "next" button, or a question about the next step's run.
 #[derive(Debug, PartialEq)]
 pub struct Step {
-    /// What happens, or what is asked.
+    /// The caption or question.
     pub say: &'static str,
-    /// What came of it; empty where `say` says all.
+    /// The outcome. Empty if `say` covers it.
     pub then: &'static str,
-    /// The button that leads on.
+    /// The label of the "next" button.
     pub next: &'static str,
-    /// The key of the setting that the step before moves, if any.
+    /// The key of the setting that changed since the previous step, or empty.
     pub control: &'static str,
-    /// Further values of that setting with which the sentences hold.
+    /// Other values of `control` for which the text is still true, separated by spaces.
     enough: &'static str,
-    /// Where the playing begins; it ends where the scenario puts the playhead.
+    /// The time at which playback starts. It ends at the scenario's playhead.
     pub from: Tick,
-    /// The lab's link query, readable and not percent-encoded.
+    /// The lab's query string, not percent-encoded.
     pub scenario: &'static str,
-    /// What a question offers; the first is what the next step's run shows.
+    /// A question's choices. The first is the correct one.
     pub choices: Vec<&'static str>,
 }
 
 impl Step {
-    /// Reads a line that the build step wrote.
+    /// Parses a tab-separated line written by the build script.
     fn read(line: &'static str) -> Step {
         let mut fields = line.split('\t');
         let mut next = || fields.next().unwrap_or_default();
@@ -46,14 +47,14 @@ impl Step {
         }
     }
 
-    /// Whether the sentences hold with this value of the setting `control`, which the scenario has otherwise. A
-    /// sentence without an outcome is about all of its values.
+    /// Returns whether the step's text is still true when `control` has this value instead of the scenario's. A step
+    /// that states no outcome is true for all values.
     pub fn holds_with(&self, value: &str) -> bool {
         let is_about_all = self.then.is_empty() && self.enough.is_empty();
         !self.control.is_empty() && (is_about_all || self.enough.split(' ').any(|enough| enough == value))
     }
 
-    /// Whether it asks what the next step's run will show.
+    /// Returns whether the step asks for a prediction of the next step's run.
     pub fn is_question(&self) -> bool {
         !self.choices.is_empty()
     }
@@ -61,7 +62,7 @@ impl Step {
 
 static TAKEN: Mutex<Vec<(&str, &[Step])>> = Mutex::new(Vec::new());
 
-/// The steps of a lab's story, if they are there; natively they always are.
+/// Returns a lab's story if it is loaded. In native builds it always is.
 pub fn story(lab: &str) -> Option<&'static [Step]> {
     let find = || held(&TAKEN).iter().find(|(of, _)| *of == lab).map(|(_, steps)| *steps);
     #[cfg(any(feature = "texts", not(target_arch = "wasm32")))]
@@ -72,15 +73,15 @@ pub fn story(lab: &str) -> Option<&'static [Step]> {
     find()
 }
 
-/// Takes in the story of a lab, a line a step.
+/// Parses a lab's story, one step per line, and registers it as loaded.
 pub fn take_story(lab: &'static str, lines: &'static str) {
-    // The page shows it for as long as it is open.
+    // Leaked: it is needed for the lifetime of the page.
     held(&TAKEN).push((lab, lines.lines().map(Step::read).collect::<Vec<_>>().leak()));
 }
 
 static ASKED: Mutex<Vec<(&str, &[Step])>> = Mutex::new(Vec::new());
 
-/// A question of a lab as a story of two steps: what is asked, and the run that answers it.
+/// Converts a preset into a two-step story: the question, then the run that answers it.
 pub fn asked(preset: &'static Preset) -> &'static [Step] {
     let mut asked = held(&ASKED);
     if let Some((_, steps)) = asked.iter().find(|(id, _)| *id == preset.id) {

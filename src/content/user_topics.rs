@@ -1,26 +1,26 @@
-//! Decks of the reader's own, as topics beside those of the site.
+//! Registers user decks as topics alongside the built-in ones.
 
 use std::sync::Mutex;
 
 use super::bundles::TEXTS;
 use super::{Pack, Texts, Topic, held};
 
-/// A deck of the reader's own, in the words of the site: a topic without a page.
+/// A user deck in the form of a topic without a page.
 #[derive(Debug, Clone, PartialEq)]
 pub struct OwnTopic {
-    /// Of the topic; no topic of the site begins as those of own decks do.
+    /// The topic id. No built-in topic shares the prefix of user decks.
     pub id: String,
     pub title: String,
     pub texts: Texts,
 }
 
-/// Their topics, each with the ids of its cards.
+/// The user topics, each with its card ids.
 pub static OWN_TOPICS: Mutex<Vec<(&'static Topic, &'static [&'static str])>> = Mutex::new(Vec::new());
 
-/// Takes in all own decks in place of those before; gives their topics.
+/// Replaces all registered user decks and returns their topics.
 pub fn take_own_topics(decks: Vec<OwnTopic>) -> Vec<&'static Topic> {
     let topic = |deck: OwnTopic| -> (&'static Topic, &'static OwnTopic) {
-        // As with all texts, a page shows them for as long as it is open.
+        // Leaked, like all text: it is needed for the lifetime of the page.
         let deck: &'static OwnTopic = Box::leak(Box::new(deck));
         let n_cards = deck.texts.cards.len();
         (Box::leak(Box::new(Topic { id: &deck.id, title: &deck.title, is_open: true, labs: &[], n_cards })), deck)
@@ -36,7 +36,7 @@ pub fn take_own_topics(decks: Vec<OwnTopic>) -> Vec<&'static Topic> {
     own.into_iter().map(|(topic, _)| topic).collect()
 }
 
-/// Whether a topic is a deck of the reader's own.
+/// Returns whether a topic is a user deck.
 pub fn is_own(topic: &Topic) -> bool {
     super::topic(topic.id).is_none()
 }

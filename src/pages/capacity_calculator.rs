@@ -1,5 +1,7 @@
-//! "Your own service": the numbers that somebody knows of her service, and what they lead to. Each answer opens the lab
-//! that shows it, with these numbers.
+//! Capacity calculator ("Your own service").
+//!
+//! The user enters the load, server count and timeouts of a real service. The page derives latency percentiles,
+//! recovery time, cold-cache load and an alert threshold, and links each result to a lab with the same numbers.
 
 use std::fmt;
 
@@ -23,7 +25,7 @@ use crate::ui::notice::link_notes;
 use crate::ui::widgets::{button, nothing};
 use crate::viz::avatar::{Mood, person};
 
-/// An example that many services are like.
+/// Default inputs: a typical service.
 const EXAMPLE: Service = Service {
     load: 300,
     servers: 8,
@@ -33,12 +35,12 @@ const EXAMPLE: Service = Service {
     hits_percent: 90,
     database: 400,
 };
-/// From so many late answers in a thousand on, callers notice.
+/// Timeout rate, in thousandths, at which callers start to notice.
 const LATE_PERMILLE: u32 = 10;
-/// So many servers are drawn; more are drawn as groups.
+/// Maximum number of server icons. Above it, each icon represents a group of servers.
 const CUPS_MAX: u32 = 40;
 
-/// A number of the sentence: its key in links, what it is called, and how it is read and written.
+/// A numeric input in the page's opening sentence, with its query key, label, range and accessors.
 struct Blank {
     key: &'static str,
     name: &'static str,
@@ -98,7 +100,7 @@ fn from_query(query: &str) -> (Service, Vec<Note>) {
     let mut service = EXAMPLE;
     for blank in &BLANKS {
         let number = fields.take(blank.key, (blank.get)(&EXAMPLE), |text| {
-            // Links of other pages have the unit.
+            // Links from other pages include the unit.
             read(text.trim_end_matches("ms"), blank.range)
         });
         (blank.set)(&mut service, number);
@@ -111,7 +113,6 @@ fn to_query(service: &Service) -> String {
     query::write(&changed.map(|blank| (blank.key, (blank.get)(service).to_string())).collect::<Vec<_>>())
 }
 
-/// The page.
 #[component]
 pub fn ServicePage() -> Html {
     let site = use_site();
@@ -167,7 +168,7 @@ pub fn ServicePage() -> Html {
     }
 }
 
-/// The servers as cups, as full as they are busy, and Ana, who waits for them.
+/// Draws each server as a cup filled to its utilisation, next to a waiting client.
 fn picture(service: &Service) -> Html {
     let busy = service.busy_percent();
     let group = service.servers.max(service.advised()).div_ceil(CUPS_MAX).max(1);
@@ -202,7 +203,7 @@ fn picture(service: &Service) -> Html {
     }
 }
 
-/// The queue of servers that cannot keep up. All else on the page is about as many as are needed.
+/// Links to the queueing lab if the service is overloaded. The rest of the page assumes enough servers.
 fn own_queue(service: &Service) -> Html {
     if service.holds() {
         return nothing();
@@ -210,10 +211,10 @@ fn own_queue(service: &Service) -> Html {
     html! { <p><Link to={Route::lab("queues")} query={queue_query(service)}>{ "Watch the queue grow" }</Link></p> }
 }
 
-/// What somebody can take to work.
+/// Renders the recommendations: server count, retry budget, queue limit and alert rules.
 fn to_work(service: &Service, cured: Option<Tick>) -> Html {
     let on_save = Callback::from(|_| {
-        // Where the browser refuses, the alarm lab shows the text.
+        // If the browser blocks the download, the alerting lab still shows the rules as text.
         drop(browser::save_file(
             prometheus_rules::FILE,
             prometheus_rules::TYPE,
@@ -242,19 +243,20 @@ fn to_work(service: &Service, cured: Option<Tick>) -> Html {
     }
 }
 
-/// What follows from the numbers.
+/// One result derived from the inputs.
 struct Answer {
-    /// The result, and whether it is bad.
+    /// The result in one sentence.
     says: String,
     is_bad: bool,
     why: String,
-    /// How sure it is.
+    /// How the result was obtained: formula, simulation or convention.
     kind: &'static str,
-    /// Labs that show it: the text of the link, the lab, and its settings.
+    /// Labs that demonstrate the result, as (link text, lab id, query).
     links: Vec<(&'static str, &'static str, String)>,
 }
 
-/// What follows for a service that keeps up, and how long it stays down after an outage, as it is and with the cure.
+/// Derives the findings for a service with enough servers. The array holds its recovery time after an outage, without
+/// and with mitigation.
 fn answers(service: &Service, [as_is, cured]: [Option<Tick>; 2]) -> Vec<Answer> {
     let Service { load, database, tries, .. } = *service;
     let late = service.late_permille().unwrap_or(1_000);
@@ -296,7 +298,7 @@ fn answers(service: &Service, [as_is, cured]: [Option<Tick>; 2]) -> Vec<Answer> 
     if service.servers > 1 {
         of_queues.push(("Choose who gets the next request", "balancing", of_queue));
     }
-    // The labs run no more servers.
+    // The labs cannot simulate this many servers.
     if service.servers > SERVERS_MAX {
         of_outage.clear();
         of_queues.clear();
@@ -360,7 +362,7 @@ fn answers(service: &Service, [as_is, cured]: [Option<Tick>; 2]) -> Vec<Answer> 
     ]
 }
 
-/// How many have to wait for a free server.
+/// Describes the share of requests that have to queue.
 fn waiting(service: &Service) -> String {
     match service.waiting_permille() {
         None | Some(0) => "There is nearly always a free server.".to_owned(),
@@ -368,7 +370,7 @@ fn waiting(service: &Service) -> String {
     }
 }
 
-/// How many give up before they are answered, and what helps.
+/// Describes the share of requests that time out, and what would reduce it.
 fn giving_up(service: &Service, late_permille: u32) -> String {
     let timeout = Said(service.timeout);
     if late_permille < LATE_PERMILLE {
@@ -381,13 +383,13 @@ fn giving_up(service: &Service, late_permille: u32) -> String {
     format!("Callers wait {timeout}, so {} of 1,000 give up. {cure}", grouped(late_permille.into()))
 }
 
-/// The same servers in the labs on queues.
+/// Builds the query that reproduces this service in the queueing labs.
 fn queue_query(service: &Service) -> String {
     let Service { load, servers, work, timeout, .. } = *service;
     format!("load={load}&servers={servers}&work={}ms&timeout={}ms", to_ms(work), to_ms(timeout))
 }
 
-/// The settings of the storm lab for the same run.
+/// Builds the query that reproduces the outage in the retry storm lab.
 fn storm_query(service: &Service, is_cured: bool) -> String {
     let run = service.outage(is_cured);
     let cure = if is_cured { format!("&budget={BUDGET_PERCENT}&queue={}", service.queue()) } else { String::new() };
@@ -413,7 +415,7 @@ fn answer_view(answer: Answer) -> Html {
     }
 }
 
-/// A time with as many digits as an estimate is worth.
+/// Formats a duration rounded up to the precision that an estimate justifies.
 struct Said(Tick);
 
 impl fmt::Display for Said {

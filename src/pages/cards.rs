@@ -1,7 +1,7 @@
-//! Cards to browse, one at a time in teaching order: of one topic, of all, or of a deck of the reader's own.
+//! Card browser: shows cards one at a time in teaching order, for one topic, all topics or a user-created deck.
 //!
-//! The link names the card (`?card=nines-week`), so that one question can be sent to a friend and Back works; and the
-//! deck (`?deck=week-3`), which is of no use to a friend.
+//! The query string holds the card (`?card=nines-week`), so a question can be shared and the Back button works. It also
+//! holds the deck (`?deck=week-3`), which exists only in this browser.
 
 use yew::prelude::*;
 
@@ -17,7 +17,7 @@ use crate::ui::flashcard::Question;
 use crate::ui::notice::link_notes;
 use crate::ui::widgets::{nothing, once_running};
 
-/// The cards of one topic.
+/// Renders the browser for one topic's cards.
 pub fn topic_cards(topic: &'static Topic, texts: &'static Texts) -> Html {
     let line = |card: &Card| Line { id: card.id.clone(), text: card.title() };
     let prompts: Vec<Line> = texts.cards.iter().map(line).collect();
@@ -32,7 +32,7 @@ pub fn topic_cards(topic: &'static Topic, texts: &'static Texts) -> Html {
     }
 }
 
-/// The cards of all topics.
+/// Renders the browser for all cards.
 pub fn all_cards() -> Html {
     html! {
         <div class="page cards">
@@ -41,7 +41,8 @@ pub fn all_cards() -> Html {
     }
 }
 
-/// Every card, with its question once that is there: the list of all is fetched after the card that is asked.
+/// Lists every card. The question texts are empty until the card index has loaded, which happens after the current
+/// card.
 fn all_prompts() -> Vec<Line> {
     let ids = content::open_topics().flat_map(|topic| content::card_ids(topic.id));
     match content::prompts() {
@@ -53,7 +54,7 @@ fn all_prompts() -> Vec<Line> {
 #[derive(Properties, PartialEq)]
 struct SessionProps {
     route: Route,
-    /// The questions of a topic, in teaching order. The whole card comes when its turn does.
+    /// The topic's questions in teaching order. A full card is loaded when it is shown.
     prompts: Vec<Line>,
 }
 
@@ -77,7 +78,7 @@ fn Session(props: &SessionProps) -> Html {
     let shown = order.get(at).map(|prompt| prompt.id.as_str()).unwrap_or_default();
     let loading = use_loading(content::topic_of_card(shown).map(Pack::Cards).into_iter().collect());
     let card = content::card(shown);
-    // A step leads to the question, for whoever goes by keyboard or by ear; the first card of a visit does not.
+    // Move focus to the question after navigating, for keyboard and screen reader users, but not on the first card.
     let seen = use_mut_ref(|| at);
     use_effect_with((at, card.is_some()), move |(at, is_there)| {
         if *is_there && seen.replace(*at) != *at {
@@ -120,7 +121,7 @@ fn Session(props: &SessionProps) -> Html {
             </li>
         }
     };
-    // Over all topics they are too many to be prerendered; each topic's page has its own.
+    // The list of all topics' cards is too long to prerender. Each topic's page prerenders its own.
     let all = || {
         html! {
             <details class="all-cards" open=true>
@@ -157,7 +158,7 @@ fn Session(props: &SessionProps) -> Html {
     }
 }
 
-/// What stands above the cards of no one topic.
+/// Renders the heading for all cards or a user deck. A topic's page has its own.
 fn heading(is_of_all: bool, own: Option<&'static Topic>) -> Html {
     match own {
         _ if !is_of_all => nothing(),
@@ -192,18 +193,18 @@ fn no_deck() -> Html {
     }
 }
 
-/// The deck that a link names.
+/// Reads the deck id from the query.
 fn named_deck(query: &str) -> Option<String> {
     Fields::parse(query).take_text("deck")
 }
 
-/// The questions of a deck of the reader's own.
+/// Lists the questions of a user-created deck.
 fn own_prompts(topic: &'static Topic) -> Vec<Line> {
     let cards = Pack::Cards(topic).texts().map_or(&[][..], |texts| &texts.cards);
     cards.iter().map(|card| Line { id: card.id.clone(), text: card.title() }).collect()
 }
 
-/// Where the cards of a topic are, also of a deck of the reader's own.
+/// Returns the route and query of the card browser for a topic or user deck.
 pub fn cards_of(topic: &'static Topic) -> (Route, String) {
     match topic.id.strip_prefix(decks::PREFIX) {
         Some(deck) if content::is_own(topic) => (Route::Cards, query::write(&[("deck", deck.to_owned())])),
@@ -211,12 +212,12 @@ pub fn cards_of(topic: &'static Topic) -> (Route, String) {
     }
 }
 
-/// The query that leads to a card.
+/// Builds the query that opens a card.
 pub fn card_query(id: &str) -> String {
     query::write(&[("card", id.to_owned())])
 }
 
-/// The card that a link names, by its place in the order, and what could not be used.
+/// Returns the index in `order` of the card named by the query, and any query warnings.
 fn asked_card(query: &str, order: &[Line], may_name_deck: bool) -> (Option<usize>, Vec<Note>) {
     let mut fields = Fields::parse(query);
     if may_name_deck {
@@ -227,7 +228,7 @@ fn asked_card(query: &str, order: &[Line], may_name_deck: bool) -> (Option<usize
     (at, fields.finish(&["card"]))
 }
 
-/// How well a card is known, as a sign with a word for screen readers.
+/// Renders a card's mastery as a symbol, with a label for screen readers.
 fn mark(standing: Standing) -> Html {
     let (sign, word) = match standing {
         Standing::New => ("○", "not tried"),

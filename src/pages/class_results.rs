@@ -1,4 +1,4 @@
-//! The results of a class, from the reports that its students have sent.
+//! Class results page: aggregates the exam reports that students sent to their teacher.
 
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::platform::spawn_local;
@@ -13,10 +13,9 @@ use crate::ui::evidence_link::run_link;
 use crate::ui::table::{Row, head, row, table, text};
 use crate::ui::widgets::{button, hint, once_running};
 
-/// The largest file that is read, in bytes: a report has some thousands.
+/// Maximum number of bytes read from a file. A report takes a few thousand.
 const FILE_MAX: usize = 2_000_000;
 
-/// The page.
 #[component]
 pub fn ClassPage() -> Html {
     let pasted = use_state(String::new);
@@ -91,7 +90,7 @@ pub fn ClassPage() -> Html {
     }
 }
 
-/// What was found, in a sentence.
+/// Summarises how many reports were found.
 fn classes_sentence(has_text: bool, classes: &[Class]) -> String {
     let n: usize = classes.iter().map(|class| class.handed.len()).sum();
     match (has_text, n, classes.len()) {
@@ -115,7 +114,7 @@ fn class_view(class: &Class) -> Html {
         .map(|(at, (question, n_right))| row(format!("{}. {question}", at + 1), vec![format!("{n_right} of {n}")]));
     let csv = class.csv();
     let on_save = Callback::from(move |_: MouseEvent| {
-        // A browser that refuses says so itself.
+        // The browser shows its own message if it blocks the download.
         let _ = browser::save_file("faultline-class.csv", "text/csv", &csv);
     });
     html! {
@@ -134,7 +133,7 @@ fn class_view(class: &Class) -> Html {
     }
 }
 
-/// A common mistake: who made it, what is right, and the run that shows it.
+/// Renders a common mistake: how many made it, the correct answer and a link to the run that shows it.
 fn mistake_view(mistake: &Mistake, n: usize) -> Html {
     let answer = &mistake.answer;
     let heading = match (answer.belief.is_empty(), answer.given.is_empty()) {

@@ -1,8 +1,8 @@
-//! What can be taken along: the course packages, for whoever runs a course system, and the site in one file.
+//! Download sections: LMS course packages (SCORM, cmi5) and the single-file build.
 //!
-//! The build puts them beside the pages (`xtask/src/course`, `xtask/src/single.rs`); here are their names. In the one
-//! file nothing stands beside the pages: there it hides what has the class `on-a-host`. A site that was built without
-//! the packages hides `courses`.
+//! The build writes these files next to the pages, and this module must use the same file names. The single-file build
+//! has no sibling files, so it hides elements with the class `on-a-host`. A site built without packages hides the class
+//! `courses`.
 
 use yew::prelude::*;
 
@@ -10,14 +10,14 @@ use crate::content::{self, Topic};
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 
-/// The standards that a topic and a challenge have a package of their own in: in names of files, and for people.
+/// Standards for which each topic and challenge has its own package, as (file name slug, display name).
 pub const STANDARDS: [(&str, &str); 2] = [("scorm12", "SCORM 1.2"), ("scorm2004", "SCORM 2004")];
-/// The site in one file.
+/// File name of the single-file build.
 const ONE_FILE: &str = "faultline.html";
-/// The standard of which there is the whole course alone.
+/// The standard that is offered only for the whole course.
 const WHOLE: (&str, &str) = ("cmi5", "cmi5 (xAPI)");
 
-/// The section. `root` is the address of the site's root, seen from the page.
+/// Renders the course packages section. `root` is the site root relative to the page.
 pub fn packages(root: &str) -> Html {
     let wholes = STANDARDS.into_iter().chain([WHOLE]);
     html! {
@@ -51,7 +51,7 @@ pub fn packages(root: &str) -> Html {
     }
 }
 
-/// The challenges of "Write it yourself". Each has a package of its own, which its page offers.
+/// Renders the packages of all protocol editor challenges. Single challenges are offered on their own pages.
 fn challenges(root: &str) -> Html {
     let wholes = STANDARDS.into_iter().chain([WHOLE]);
     html! {
@@ -69,7 +69,7 @@ fn challenges(root: &str) -> Html {
     }
 }
 
-/// The section about the site in one file.
+/// Renders the section for the single-file build and the offline cache.
 pub fn one_file(root: &str) -> Html {
     html! {
         <section class="packages on-a-host" aria-labelledby="one-file">
@@ -85,7 +85,7 @@ pub fn one_file(root: &str) -> Html {
                 { "If you bring your own browser, it can store this site instead. Do that the day before, and open the \
                    same address in the room." }
             </p>
-            // `static/offline.js` acts on it, and says below what came of it.
+            // `static/offline.js` handles the button and writes the result into the status element.
             <p class="take transfer">
                 <button type="button" name="offline">{ "Keep everything on this device" }</button>
                 { " " }
@@ -109,7 +109,7 @@ fn row(root: &str, topic: &Topic) -> Html {
     }
 }
 
-/// A link to a package: what is shown of its name, and what only a screen reader says because a table shows it.
+/// Renders a download link. `hidden_name` gives screen readers the context that sighted users get from the table.
 fn file(root: &str, word: &str, ending: &str, [shown, hidden_name]: [&str; 2], class: &'static str) -> Html {
     let name = format!("faultline-{word}{ending}.zip");
     html! {

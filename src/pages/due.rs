@@ -1,11 +1,11 @@
-//! What is due, as the home page, the quiz and the page of progress count it.
+//! Builds the review schedule shared by the home page, the quiz and the progress page.
 
 use crate::content::{self, Topic};
 use crate::study::progress::{Progress, Standing};
 use crate::study::scheduler::{Moment, Schedule, in_turn};
 
-/// The cards of all topics at a moment. New ones are those of the topics that the student learns, in turn. What was
-/// seen of the others stays known, and comes when it is due.
+/// Builds the schedule at `now`. New cards come round-robin from the selected topics. Cards already seen in other
+/// topics keep their state and are still reviewed when due.
 pub fn schedule(known: &[&'static Topic], aim: &[String], progress: &Progress, now: Moment) -> Schedule<'static> {
     let learnt = learnt(known, aim);
     let cards = |topic: &&'static Topic| content::card_ids(topic.id);
@@ -17,7 +17,7 @@ pub fn schedule(known: &[&'static Topic], aim: &[String], progress: &Progress, n
     Schedule::new(new.into_iter().chain(seen), progress, now)
 }
 
-/// The topics that the student learns: all, unless some are chosen that there are.
+/// Returns the topics being studied: the selected ones that exist, or all topics if there are none.
 pub fn learnt(known: &[&'static Topic], aim: &[String]) -> Vec<&'static Topic> {
     let chosen: Vec<&Topic> = known.iter().copied().filter(|topic| aim.iter().any(|id| id == topic.id)).collect();
     if chosen.is_empty() { known.to_vec() } else { chosen }
@@ -47,14 +47,14 @@ mod tests {
         assert_eq!(topics(&[], &none), ["reliability", "fault-tolerance", "single-leader", "multi-leader"]);
         assert_eq!(topics(&["cap", "quorums"], &none), ["quorums", "cap", "quorums", "cap"]);
         assert_eq!(topics(&["no-such"], &none).len(), 4, "all of them");
-        // What was seen of another topic is still asked when it is due.
+        // A card seen in another topic is still reviewed when due.
         let mut progress = Progress::default();
         let card = content::card_ids("sharding")[0];
         progress.merge(&[Review::parse(&format!("{card},1763700000000,again,choice,,0")).expect("a review")]);
         assert_eq!(topics(&["cap"], &progress), ["sharding", "cap"]);
     }
 
-    /// A student who learns for an exam, knows 65 of 100 new cards and 88 of 100 that come again.
+    /// A simulated student preparing for an exam, who gets 65% of new cards and 88% of reviews right.
     struct Student {
         aim: Vec<String>,
         progress: Progress,
@@ -62,7 +62,7 @@ mod tests {
     }
 
     impl Student {
-        /// Answers all that an evening brings, and counts the answers.
+        /// Answers one day's queue and returns the number of answers.
         fn study(&mut self, day: u64) -> usize {
             let known: Vec<&Topic> = content::open_topics().collect();
             for n_answers in 0.. {
@@ -77,7 +77,7 @@ mod tests {
             unreachable!("each evening ends")
         }
 
-        /// How many cards of each topic were seen, and how many there are.
+        /// Returns (cards seen, total cards) for each selected topic.
         fn seen(&self) -> Vec<(usize, usize)> {
             let of = |id: &String| self.progress.count(content::card_ids(id).iter().copied());
             self.aim.iter().map(of).map(|counts| (counts.n_answered, counts.n_cards)).collect()

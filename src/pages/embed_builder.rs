@@ -1,6 +1,6 @@
-//! The builder of embeds: choose what stands in the frame, look at it, copy what puts it into a page.
+//! Embed builder: configures an embed, previews it and generates the snippet to paste into a page.
 //!
-//! The link carries all choices, so a colleague can be sent the builder as it stands. The preview is the frame itself.
+//! All options are in the query string, so the builder's state can be shared. The preview is the real iframe.
 
 use std::rc::Rc;
 
@@ -25,15 +25,15 @@ use crate::ui::notice::link_notes;
 use crate::ui::text_field::{Given, Read, TextField, sentence};
 use crate::ui::widgets::{nothing, once_running, select};
 
-/// The value of a list's entry for what no other entry names.
+/// Value of the `<option>` for a setting that matches no predefined option.
 const AS_GIVEN: &str = "=";
 const CARD: &str = "card";
 
-/// What stands in the place of the texts in the site in one file.
+/// Replaces the snippets in the single-file build, which has no URL to embed.
 const NO_ADDRESS: &str = "Other pages can’t load Faultline from this file. Put the site on a web server, and open this page \
                           there to copy the HTML.";
 
-/// What the choices do, for who reads before choosing.
+/// Help text for each group of options.
 const CHOICES: [(&str, &str); 6] = [
     (
         "What is shown",
@@ -58,10 +58,9 @@ const CHOICES: [(&str, &str); 6] = [
     ),
 ];
 
-/// Changes what is embedded.
+/// Applies an edit to the embed configuration.
 type Change = Rc<dyn Fn(&dyn Fn(&mut Embedding))>;
 
-/// The page.
 #[component]
 pub fn EmbedBuilder() -> Html {
     let site = use_site();
@@ -131,7 +130,7 @@ pub fn EmbedBuilder() -> Html {
     }
 }
 
-/// All that can be chosen.
+/// Renders the form with all embed options.
 fn choices(embedding: &Embedding, change: &Change, waiting: &AttrValue) -> Html {
     let of_framed = match &embedding.framed {
         Framed::Lab { .. } => {
@@ -157,7 +156,7 @@ fn choices(embedding: &Embedding, change: &Change, waiting: &AttrValue) -> Html 
     }
 }
 
-/// The lab, or a card; and the address of either, to be pasted.
+/// Renders the selector for a lab or card, and the field for pasting its URL.
 fn framed(embedding: &Embedding, change: &Change) -> Html {
     let labs = content::LABS.iter().map(|lab| (lab.id.to_owned(), lab.title.to_owned()));
     let options = labs.chain([(CARD.to_owned(), "A card".to_owned())]).collect();
@@ -165,7 +164,7 @@ fn framed(embedding: &Embedding, change: &Change) -> Html {
         let change = change.clone();
         Callback::from(move |id: String| {
             change(&|embedding| {
-                // What is no matter of the lab stays.
+                // Keep the options that do not depend on the lab.
                 let Embedding { look, is_still, is_kept, place, .. } = *embedding;
                 let first =
                     content::open_topics().find_map(|topic| Some((topic, *content::card_ids(topic.id).first()?)));
@@ -202,7 +201,7 @@ fn framed(embedding: &Embedding, change: &Change) -> Html {
     }
 }
 
-/// What the lab opens with, and the goal that it marks.
+/// Renders the selectors for the lab's initial state and goal.
 fn opening(embedding: &Embedding, change: &Change, waiting: &AttrValue) -> Html {
     let Framed::Lab { lab, preset, scenario } = &embedding.framed else { return nothing() };
     let (lab, presets) = (*lab, content::presets_of(lab.id));
@@ -238,7 +237,7 @@ fn opening(embedding: &Embedding, change: &Change, waiting: &AttrValue) -> Html 
     }
 }
 
-/// Which challenge the frame marks.
+/// Renders the selector for the challenge whose goal the embed tracks.
 fn goal(embedding: &Embedding, lab: &'static str, change: &Change) -> Html {
     let challenges = content::challenges_of(lab);
     let mut options = vec![(String::new(), "None".to_owned())];
@@ -263,7 +262,7 @@ fn goal(embedding: &Embedding, lab: &'static str, change: &Change) -> Html {
     select("Goal to mark", options, chosen, on_select)
 }
 
-/// The topic and the card.
+/// Renders the topic and card selectors.
 fn which_card(embedding: &Embedding, change: &Change) -> Html {
     let Framed::Card { topic, id } = embedding.framed else { return nothing() };
     let topics = content::open_topics().filter(|topic| !content::card_ids(topic.id).is_empty());
@@ -328,7 +327,7 @@ fn height(embedding: &Embedding, change: &Change) -> Html {
     }
 }
 
-/// What readers cannot change, and what they do not see.
+/// Renders the lists of locked settings and hidden panels.
 fn knobs(embedding: &Embedding, change: &Change) -> Html {
     if embedding.lab().is_none() {
         return nothing();
@@ -342,7 +341,7 @@ fn knobs(embedding: &Embedding, change: &Change) -> Html {
     }
 }
 
-/// A box for each, behind how many are ticked.
+/// Renders a collapsible checkbox list whose summary shows how many are ticked.
 fn knob_list(
     name: &'static str,
     all: Vec<Knob>,
@@ -387,7 +386,7 @@ fn checkbox(
     html! { <label {key} class="check"><input type="checkbox" checked={is_on} {onchange} />{ " " }{ label }</label> }
 }
 
-/// Where it is to stand, and the texts that put it there.
+/// Renders the target platform selector, its instructions and the snippets to copy.
 fn copying(
     embedding: &Embedding,
     change: &Change,
@@ -424,7 +423,7 @@ fn copying(
     }
 }
 
-/// The address of the lab's oEmbed, for programs that ask for one; only a site that knows its address has it.
+/// Returns the lab's oEmbed URL. It exists only if the site was built with its public URL.
 fn oembed(embedding: &Embedding) -> Option<Text> {
     let lab = embedding.lab().filter(|_| embedding.place == Place::Elsewhere)?;
     let address = browser::meta_property("og:url")?;
@@ -432,8 +431,8 @@ fn oembed(embedding: &Embedding) -> Option<Text> {
     Some(Text { name: "oEmbed, of the lab as it comes", text: format!("{}\n", oembed_address(lab, site)) })
 }
 
-/// The frame as readers get it. A new one for each change: another address in the same frame would be a step of the
-/// browser's history.
+/// Renders the live preview. The iframe is recreated on every change, because changing its `src` would add a browser
+/// history entry.
 fn preview(embedding: &Embedding, site: &Site) -> Html {
     let has_frames = !site.root.is_one_file();
     let src = site.href(&embedding.route(), &embedding.frame_query());

@@ -1,6 +1,6 @@
-//! Worked examples: how a lab gets into the pages of the programs that courses are written with.
+//! Embedding guide: worked examples for each authoring platform.
 //!
-//! Every example is what the builder writes for the same lab, so none can fall behind it.
+//! The examples use the embed builder's snippet generator, so they cannot go out of date.
 
 use yew::prelude::*;
 
@@ -10,17 +10,16 @@ use crate::platform::browser;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::route::Route;
 
-/// The lab of the examples: with five replicas, of which readers choose how many answer.
+/// The example embed: the quorum lab with five replicas, where users choose the quorum sizes.
 const EXAMPLE: &str = "lab=quorum&n=5&locked=n&hidden=challenges";
-/// Where the examples' site is, as long as the page does not know where it is itself.
+/// Placeholder site URL, used when the page does not know its own.
 const ROOT: &str = "https://example.org/faultline/";
 
-/// The page.
 #[component]
 pub fn EmbeddingPage() -> Html {
     let site = use_site();
     let example = Embedding::from_query(EXAMPLE).0;
-    // A prerendered page does not know its host, and the site in one file has none.
+    // A prerendered page does not know its host, and the single-file build has none.
     let has_host = browser::IS_LIVE && !site.root.is_one_file();
     let root = if has_host { browser::absolute(&site.href(&Route::Home, "")) } else { ROOT.to_owned() };
     html! {
@@ -59,7 +58,7 @@ fn section(id: &'static str, place: Place, example: &Embedding, root: &str) -> H
     }
 }
 
-/// What whoever hosts a copy can do for those who embed it.
+/// Renders advice on HTTP headers for self-hosted copies.
 fn hosting() -> Html {
     html! {
         <section>

@@ -1,4 +1,4 @@
-//! The glossary: every term with its definition.
+//! The glossary page: every term with its definition.
 
 use yew::prelude::*;
 
@@ -10,7 +10,6 @@ use crate::platform::route::Route;
 use crate::ui::notice::link_notes;
 use crate::ui::rich_text::definition;
 
-/// The glossary's page.
 #[component]
 pub fn Glossary() -> Html {
     let site = use_site();
@@ -31,7 +30,7 @@ pub fn Glossary() -> Html {
     }
 }
 
-/// The term that a link names, and what could not be used.
+/// Returns the term named by the query, and any query warnings.
 fn asked_term(query: &str, terms: &'static [Term]) -> (Option<&'static str>, Vec<Note>) {
     let mut fields = Fields::parse(query);
     let find = |id: &str| terms.iter().map(|term| term.id.as_str()).find(|known| *known == id);

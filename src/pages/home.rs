@@ -1,4 +1,4 @@
-//! The home page: something to break at once, then the topics in teaching order, and how far the student is.
+//! The home page: an interactive demo, then the topics in teaching order with the student's progress.
 
 use yew::prelude::*;
 
@@ -10,10 +10,9 @@ use crate::platform::route::Route;
 use crate::study::progress::{Counts, Progress, use_progress};
 use crate::ui::lazy::use_drawn;
 
-/// A part of the course: its name, what it is about, and its topics in teaching order.
+/// A course unit, as (title, tagline, topic ids in teaching order).
 type Block = (&'static str, &'static str, &'static [&'static str]);
 
-/// The course, in four parts.
 const BLOCKS: [Block; 4] = [
     ("Parts fail", "What a spare buys you", &["reliability", "fault-tolerance", "membership"]),
     ("Keep copies", "And keep them honest", &["single-leader", "multi-leader", "quorums", "cap", "consensus"]),
@@ -21,7 +20,6 @@ const BLOCKS: [Block; 4] = [
     ("Keep it running", "On a bad day, too", &["messaging", "durability", "operations"]),
 ];
 
-/// The home page.
 #[component]
 pub fn Home() -> Html {
     let progress = use_progress().progress;
@@ -48,13 +46,13 @@ pub fn Home() -> Html {
     }
 }
 
-/// What is due, for somebody who comes back; until that part of the program is there, what everybody sees.
+/// Shows a returning student what is due. Falls back to the demo until that chunk has loaded.
 #[component]
 fn ForStudents() -> Html {
     use_drawn(&BACK).map_or_else(|| html! { <FirstBreak /> }, |back| back(&()))
 }
 
-/// For whom there is no time for the whole course.
+/// Renders the teaser for interview preparation.
 fn tonight() -> Html {
     html! {
         <section class="tonight">
@@ -65,7 +63,7 @@ fn tonight() -> Html {
     }
 }
 
-/// For whoever would rather build than watch.
+/// Renders the teaser for the protocol editor.
 fn write_it() -> Html {
     html! {
         <section class="tonight">

@@ -1,4 +1,4 @@
-//! A lab's page: its question as the title, then whatever the lab shows.
+//! The page around a lab: its heading, the lab's view and links to its lesson and cards.
 
 use yew::prelude::*;
 
@@ -7,7 +7,7 @@ use crate::lab_kit::presenter::Hall;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 
-/// A lab's page.
+/// Renders `view` inside the lab's page.
 pub fn lab_page(lab: &Lab, view: fn() -> Html) -> Html {
     html! {
         <div class="page lab">
@@ -26,7 +26,7 @@ pub fn lab_page(lab: &Lab, view: fn() -> Html) -> Html {
     }
 }
 
-/// From the lab to the words of its topic.
+/// Renders links to the cards and lesson of the lab's topic.
 fn onward(lab: &Lab) -> Html {
     match content::topic_of_lab(lab.id) {
         Some(topic) => html! {

@@ -1,7 +1,7 @@
-//! A run inside a lesson: its picture, what plays it, at most one setting, and a caption.
+//! Interactive figure in a lesson: a lab's visualisation with playback controls, at most one setting, and a caption.
 //!
-//! The lab's drawing is a part of the program by itself, which is fetched once the text stands. Until then the page
-//! keeps the frame that stood in its HTML ([`first_frames`](crate::browser::keep_first_frames)).
+//! Each lab's renderer is a separate chunk, lazy-loaded after the lesson text is displayed. Until then the figure
+//! reuses its prerendered DOM node (see [`keep_first_frames`](crate::browser::keep_first_frames)).
 
 use faultline_model::tick::{Tick, parse_duration};
 use web_sys::HtmlInputElement;
@@ -24,11 +24,10 @@ use crate::viz::strings::{PAUSE, PLAY};
 #[derive(Properties, PartialEq)]
 pub struct FigureProps {
     pub figure: &'static Figure,
-    /// Which of the lesson's figures it is, from 1.
+    /// 1-based number of the figure within the lesson.
     pub nth: usize,
 }
 
-/// The figure.
 #[component]
 pub fn LessonFigure(props: &FigureProps) -> Html {
     let FigureProps { figure, nth } = *props;
@@ -76,7 +75,7 @@ pub fn LessonFigure(props: &FigureProps) -> Html {
     }
 }
 
-/// A button that plays the run, and a slider that leads to each moment.
+/// Renders the play/pause button and the time slider.
 fn player(time: &Time, from: Tick, end: Tick) -> Html {
     let is_playing = time.is_playing();
     let onclick = {
@@ -104,7 +103,7 @@ fn player(time: &Time, from: Tick, end: Tick) -> Html {
     }
 }
 
-/// A time of a run, in the unit that suits the run's end: `43 ms`, `4.2 s`, `4 min 05 s`.
+/// Formats a time in a unit that suits the run's length: `43 ms`, `4.2 s`, `4 min 05 s`.
 fn shown(at: Tick, end: Tick) -> String {
     let seconds = at.0 / Tick::SECOND.0;
     if end < Tick::SECOND {
@@ -116,7 +115,7 @@ fn shown(at: Tick, end: Tick) -> String {
     }
 }
 
-/// The setting that can be changed, as a row of choices.
+/// Renders the figure's adjustable setting as radio buttons.
 fn setting(id: &str, figure: &Figure, chosen: &str, on_choose: &Callback<String>) -> Html {
     let Some(control) = &figure.control else { return nothing() };
     let keys = labs::knobs(&figure.lab).map_or(&[][..], |knobs| knobs.keys);
@@ -140,9 +139,9 @@ fn setting(id: &str, figure: &Figure, chosen: &str, on_choose: &Callback<String>
     }
 }
 
-// --- Links as authors write them
+// --- Queries as written in content files (not percent-encoded)
 
-/// The value that a link gives a control; the build step sees to it that there is one.
+/// Returns the control's value in `query`. The content build checks that it is present.
 fn value_of(query: &str, control: Option<&FigureControl>) -> String {
     let Some(control) = control else { return String::new() };
     value_in(query, &control.key).unwrap_or_default().to_owned()
@@ -156,7 +155,7 @@ fn with_value(query: &str, control: Option<&FigureControl>, value: &str) -> Stri
     control.map_or_else(|| query.to_owned(), |control| with(query, &control.key, value))
 }
 
-/// The link with another value for a key that it has.
+/// Replaces the value of an existing key in `query`.
 fn with(query: &str, key: &str, value: &str) -> String {
     let pairs = query.split('&').map(|pair| match pair.split_once('=') {
         Some((name, _)) if name == key => format!("{key}={value}"),
@@ -169,7 +168,7 @@ fn at_time(query: &str, at: Tick) -> String {
     with(query, "at", &at.compact())
 }
 
-/// The moment at which a link shows its run.
+/// Returns the playhead position (`at=`) of `query`, where the figure's playback ends.
 fn end_of(query: &str) -> Tick {
     value_in(query, "at").and_then(|at| parse_duration(at).ok()).unwrap_or_default()
 }

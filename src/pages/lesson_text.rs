@@ -1,4 +1,4 @@
-//! The text of a lesson as HTML: headings, paragraphs, tables, and figures that run.
+//! Renders a lesson's blocks as HTML: headings, paragraphs, tables and interactive figures.
 
 use yew::prelude::*;
 
@@ -7,7 +7,7 @@ use crate::content::{Block, Inline, plain};
 use crate::ui::rich_text::rich_text;
 use crate::ui::table::{Row, table};
 
-/// A concept text.
+/// Renders the body of a lesson, numbering its figures.
 pub fn blocks(blocks: &'static [Block]) -> Html {
     let mut n_figures = 0;
     let block = |shown: &'static Block| {
@@ -17,7 +17,7 @@ pub fn blocks(blocks: &'static [Block]) -> Html {
     html! { <>{ for blocks.iter().map(block) }</> }
 }
 
-/// A block; a figure has this number.
+/// Renders one block. `nth` is its number if it is a figure.
 fn block(block: &'static Block, nth: usize) -> Html {
     match block {
         Block::Heading { level: 2, id, text, .. } => html! { <h2 id={id.clone()}>{ rich_text(text) }</h2> },
@@ -45,7 +45,7 @@ fn list_item(item: &[Inline]) -> Html {
     html! { <li>{ rich_text(item) }</li> }
 }
 
-/// A cell. A few characters, such as `3, 2, 2`, stay on one line.
+/// Renders a table cell. Short cells, such as `3, 2, 2`, do not wrap.
 fn cell(text: &[Inline]) -> Html {
     match is_short(text) {
         false => rich_text(text),
@@ -59,13 +59,13 @@ fn is_short(text: &[Inline]) -> bool {
     !has_link && plain(text).chars().count() <= SHORT_MAX
 }
 
-/// Whether a phone has no room for the columns side by side: there are several, and sentences in them.
+/// Returns whether the table is too wide for a phone: it has several columns that contain sentences.
 fn is_wordy(rows: &[Vec<Vec<Inline>>]) -> bool {
     const COLUMNS_MIN: usize = 3;
     rows.iter().any(|row| row.len() >= COLUMNS_MIN && row[1..].iter().any(|text| !is_short(text)))
 }
 
-/// A row. Where the cells stand below each other on a phone, each says the name of its column.
+/// Builds a table row. Each cell carries its column name, which is shown when cells are stacked on a phone.
 fn table_row(row: &[Vec<Inline>], columns: &[String]) -> Row {
     let named = |(at, text): (usize, &Vec<Inline>)| match columns.get(at) {
         Some(column) => {

@@ -1,10 +1,10 @@
-//! What a page is called and what it is about: for its head, its tab, links to it, and other sites.
+//! Page titles and descriptions, used in `<head>`, link texts and link previews.
 
 use crate::content;
 use crate::platform::route::Route;
 
 impl Route {
-    /// The page's own name, without the site's.
+    /// Returns the page title without the site name.
     pub fn title(&self) -> String {
         match self {
             Route::Home => "Faultline: a playground for reliable distributed systems".to_owned(),
@@ -32,7 +32,7 @@ impl Route {
         }
     }
 
-    /// The title of the browser's tab.
+    /// Returns the text of the `<title>` element.
     pub fn document_title(&self) -> String {
         match self {
             Route::Home => self.title(),
@@ -40,7 +40,7 @@ impl Route {
         }
     }
 
-    /// One sentence for search engines and previews.
+    /// Returns a one-sentence description for search engines and link previews.
     pub fn description(&self) -> String {
         match self {
             Route::Home => "Predict what a distributed system will do, run it, break it, and see why.".to_owned(),

@@ -1,4 +1,6 @@
-//! The pages, one file each.
+//! The site's pages, one module each.
+//!
+//! Each `*_page` function here is the entry point of a chunk. It renders the page for a route that the chunk covers.
 
 mod capacity_calculator;
 mod cards;
@@ -43,12 +45,12 @@ use crate::ui::storage_warning::keeping;
 pub use lab::lab_page;
 pub use not_found::not_found;
 
-/// The home page.
+/// Renders the home page.
 pub fn opening_page(route: &Route) -> Option<Html> {
     (*route == Route::Home).then(|| html! { <Keeper><home::Home /></Keeper> })
 }
 
-/// The pages that are read.
+/// Renders a lesson, the glossary, the myths page, search or the 404 page.
 pub fn reading_page(route: &Route) -> Option<Html> {
     let page = match route {
         Route::Topic(topic) => topic::topic_page(topic, Pack::Concept(topic).texts()?),
@@ -60,7 +62,7 @@ pub fn reading_page(route: &Route) -> Option<Html> {
     Some(html! { <Keeper>{ page }</Keeper> })
 }
 
-/// The pages that ask cards.
+/// Renders the quiz or the card browser.
 pub fn studying_page(route: &Route) -> Option<Html> {
     let page = match route {
         Route::Study => html! { <study::Study /> },
@@ -71,19 +73,19 @@ pub fn studying_page(route: &Route) -> Option<Html> {
     Some(html! { <Keeper above={Above(keeping)}>{ page }</Keeper> })
 }
 
-/// The evening before an interview.
+/// Renders the interview preparation page.
 pub fn tonight_page(route: &Route) -> Option<Html> {
     let texts = if *route == Route::Tonight { Pack::Tonight.texts()? } else { return None };
     Some(html! { <Keeper above={Above(keeping)}><interview_prep::Tonight {texts} /></Keeper> })
 }
 
-/// The page with what is kept of the answers.
+/// Renders the progress and backup page.
 pub fn progress_page(route: &Route) -> Option<Html> {
     let is_here = *route == Route::Progress;
     is_here.then(|| html! { <Keeper above={Above(keeping)}><progress::ProgressPage /></Keeper> })
 }
 
-/// The pages that test.
+/// Renders the exam or the numeric practice page.
 pub fn examining_page(route: &Route) -> Option<Html> {
     let page = match route {
         Route::Exam => html! { <exam::ExamPage /> },
@@ -93,12 +95,12 @@ pub fn examining_page(route: &Route) -> Option<Html> {
     Some(html! { <Keeper above={Above(keeping)}>{ page }</Keeper> })
 }
 
-/// The page for a service of the reader's own.
+/// Renders the capacity calculator.
 pub fn service_page(route: &Route) -> Option<Html> {
     (*route == Route::Service).then(|| html! { <capacity_calculator::ServicePage /> })
 }
 
-/// The page for decks of the reader's own.
+/// Renders the page for user-created decks.
 pub fn own_decks_page(route: &Route) -> Option<Html> {
     match route {
         Route::Deck => Some(html! { <Keeper above={Above(keeping)}><decks::DecksPage /></Keeper> }),
@@ -106,7 +108,7 @@ pub fn own_decks_page(route: &Route) -> Option<Html> {
     }
 }
 
-/// The pages for teachers.
+/// Renders one of the pages for teachers.
 pub fn teaching_page(route: &Route) -> Option<Html> {
     let page = match route {
         Route::Teachers => html! { <teachers::TeachersPage /> },
@@ -118,7 +120,7 @@ pub fn teaching_page(route: &Route) -> Option<Html> {
     Some(page)
 }
 
-/// The pages for servers that readers have written.
+/// Renders the protocol editor or the run file player.
 pub fn writing_page(route: &Route) -> Option<Html> {
     match route {
         Route::Write => Some(html! { <protocol_editor::WritePage /> }),

@@ -1,6 +1,6 @@
-//! Common myths: what many people say, what is true, and the run that shows it, one click away.
+//! The myths page: common misconceptions, each with its correction and a link to a run that demonstrates it.
 //!
-//! The link names one (`?doubt=same-client-same-server`), so that a card can lead to it.
+//! The query string can select one (`?doubt=same-client-same-server`), so that cards can link to it.
 
 use yew::prelude::*;
 
@@ -18,7 +18,6 @@ pub struct DoubtsProps {
     pub texts: &'static Texts,
 }
 
-/// The page.
 #[component]
 pub fn Doubts(props: &DoubtsProps) -> Html {
     let site = use_site();
@@ -59,7 +58,7 @@ pub fn Doubts(props: &DoubtsProps) -> Html {
     }
 }
 
-/// The doubt that a link names, and what could not be used.
+/// Returns the myth named by the query, and any query warnings.
 fn asked_doubt(query: &str, doubts: &'static [Doubt]) -> (Option<&'static str>, Vec<Note>) {
     let mut fields = Fields::parse(query);
     let find = |id: &str| doubts.iter().map(|doubt| doubt.id.as_str()).find(|known| *known == id);
@@ -67,7 +66,7 @@ fn asked_doubt(query: &str, doubts: &'static [Doubt]) -> (Option<&'static str>, 
     (asked, fields.finish(&["doubt"]))
 }
 
-/// What one may have heard, and what is true.
+/// Renders a myth and its correction.
 pub fn doubt(doubt: &'static Doubt, is_asked: bool) -> Html {
     html! {
         <dl key={doubt.id.clone()} id={doubt.id.clone()} class={if is_asked { "doubt here" } else { "doubt" }}

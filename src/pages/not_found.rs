@@ -1,4 +1,4 @@
-//! No page here: what was asked for, and the ways on.
+//! The 404 page: shows the requested path and links to all topics and labs.
 
 use yew::prelude::*;
 
@@ -7,7 +7,7 @@ use crate::platform::navigation::Link;
 use crate::platform::query::shortened;
 use crate::platform::route::Route;
 
-/// The page for paths that lead nowhere.
+/// Renders the 404 page for `path`.
 pub fn not_found(path: &str) -> Html {
     html! {
         <div class="page">

@@ -1,7 +1,8 @@
-//! Practice with numbers: questions without end, each drawn anew, with the working.
+//! Numeric practice: an endless series of generated questions with worked solutions.
 //!
-//! The link is the question (`?topic=quorums&template=…&seed=7`): whoever opens it is asked the same. The next question
-//! is the next seed, so Back works. Nothing here is spaced: practice schedules no card, and the score is of this visit.
+//! The query string determines the question (`?topic=quorums&template=…&seed=7`), so everyone who opens a URL gets the
+//! same one. The next question uses the next seed, so the Back button works. Practice does not affect spaced
+//! repetition, and the score is not persisted.
 
 use faultline_model::prng;
 use yew::prelude::*;
@@ -17,11 +18,11 @@ use crate::ui::flashcard::Question;
 use crate::ui::notice::link_notes;
 use crate::ui::widgets::{nothing, select};
 
-/// What a link asks for.
+/// The page's query parameters.
 #[derive(Debug, Clone, PartialEq)]
 struct Asking {
     topic: Option<&'static Topic>,
-    /// The id of the only card that is asked.
+    /// Id of the card to practise exclusively, if any.
     template: Option<String>,
     seed: u64,
 }
@@ -48,7 +49,7 @@ impl Asking {
         query::write(&topic.into_iter().chain(template).chain(seed).collect::<Vec<_>>())
     }
 
-    /// The topics of which it may ask.
+    /// Returns the topics that questions may come from.
     fn topics(&self) -> Vec<&'static Topic> {
         let of_template = self.template.as_deref().and_then(content::topic_of_card);
         match of_template.or(self.topic) {
@@ -57,7 +58,7 @@ impl Asking {
         }
     }
 
-    /// The card of the seed, of those that are there; none if no card of them asks for a number.
+    /// Picks the numeric card for this seed from the loaded topics. Returns `None` if they have no numeric card.
     fn card(&self) -> Option<&'static Card> {
         let texts = self.topics().into_iter().filter_map(|topic| Pack::Cards(topic).texts());
         let templates = texts.flat_map(|texts| &texts.cards).filter(|card| matches!(card.kind, Kind::Numeric(_)));
@@ -71,7 +72,6 @@ impl Asking {
     }
 }
 
-/// The page.
 #[component]
 pub fn PracticePage() -> Html {
     let site = use_site();
@@ -81,13 +81,13 @@ pub fn PracticePage() -> Html {
     let answered = use_state(|| None::<String>);
     let query = asking.query();
     let is_there = asking.topics().into_iter().all(|topic| Pack::Cards(topic).texts().is_some());
-    // Over all topics the texts are too many to be prerendered.
+    // The cards of all topics are too many to prerender.
     let card = if is_there && !content::is_prerendering() { asking.card() } else { None };
     let go = {
         let go = site.go_here.clone();
         move |asking: &Asking| go.emit(Location { route: Route::Practice, query: asking.query() })
     };
-    // A step leads to the question; the first one of a visit does not.
+    // Move focus to the question after navigating, but not on the first one.
     let seen = use_mut_ref(|| query.clone());
     use_effect_with(query.clone(), move |query| {
         if seen.replace(query.clone()) != *query {
@@ -153,7 +153,7 @@ fn choose_topic(asking: Asking, go: impl Fn(&Asking) + 'static) -> Html {
     select("Questions of", options.collect(), topic, on_select)
 }
 
-/// Stays with the question and draws other numbers, or goes back to all.
+/// Renders the button that toggles between practising only this template and all questions.
 fn only_these(card: Option<&'static Card>, asking: &Asking, go: impl Fn(&Asking) + 'static) -> Html {
     let Some(card) = card else { return nothing() };
     let (template, text) = match asking.template {

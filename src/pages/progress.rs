@@ -1,4 +1,4 @@
-//! The student's answers: how far they are, what was done and is to come, how to study, as a file and from a file.
+//! The progress page: mastery per topic, review history and forecast, study settings, and backup export and import.
 
 use web_sys::{File, HtmlInputElement};
 use yew::platform::spawn_local;
@@ -25,12 +25,11 @@ use crate::viz::chart::review_forecast::bars;
 const N_WEEKS: usize = 26;
 const N_DAYS_AHEAD: u32 = 30;
 
-/// The progress page.
 #[component]
 pub fn ProgressPage() -> Html {
     let handle = use_progress();
     let message = use_state(String::new);
-    // Renders anew when the names of the beliefs are there.
+    // Re-render once the misconception names have loaded.
     let has_beliefs = handle.progress.reviews().iter().any(|review| review.misconception.is_some());
     let _ = use_loading(if has_beliefs { vec![Pack::Lists] } else { Vec::new() });
     let now = use_state(|| None::<Moment>);
@@ -57,7 +56,7 @@ pub fn ProgressPage() -> Html {
     }
 }
 
-/// How many cards are known, and what that means for today.
+/// Renders the overall mastery bar and today's workload.
 fn standing(progress: &Progress, schedule: Option<&Schedule>, topics: &[&'static Topic]) -> Html {
     let [n_cards, n_learning, n_known, n_unseen] =
         numbers(progress.count(topics.iter().flat_map(|topic| content::card_ids(topic.id)).copied()));
@@ -67,7 +66,7 @@ fn standing(progress: &Progress, schedule: Option<&Schedule>, topics: &[&'static
         Some((0, 0)) => "You are done for today.".to_owned(),
         Some((n_due, n_new)) => format!("Today: {n_due} due · {n_new} new."),
     };
-    // One of a thousand cards is seen, too.
+    // Round up, so that one card in a thousand is still visible.
     let width = |n: usize| (n * 1_000).div_ceil(n_cards.max(1)).to_string();
     html! {
         <section class="standing">
@@ -84,7 +83,7 @@ fn standing(progress: &Progress, schedule: Option<&Schedule>, topics: &[&'static
     }
 }
 
-/// All cards, and of them those that are being learnt, known and not yet seen.
+/// Returns the card counts as [total, learning, known, new].
 fn numbers(Counts { n_cards, n_answered, n_known }: Counts) -> [usize; 4] {
     [n_cards, n_answered - n_known, n_known, n_cards - n_answered]
 }
@@ -106,7 +105,7 @@ fn topics_table(progress: &Progress, topics: &[&'static Topic]) -> Html {
     }
 }
 
-/// What was done in the last half year and what is to come in the next month.
+/// Renders the review heatmap for the past six months and the forecast for the next month.
 fn days(progress: &Progress, at: Option<(&Schedule, Moment)>) -> Html {
     let Some((schedule, now)) = at else { return nothing() };
     let reviews = reviews_a_day(progress, now, days_of_weeks(N_WEEKS, schedule.today));
@@ -122,7 +121,7 @@ fn days(progress: &Progress, at: Option<(&Schedule, Moment)>) -> Html {
     }
 }
 
-/// The beliefs behind the latest wrong choices, most frequent first.
+/// Lists the misconceptions behind the latest wrong answers, most frequent first.
 fn misconceptions(progress: &Progress) -> Html {
     let cards = content::open_topics().flat_map(|topic| content::card_ids(topic.id));
     let answers = cards.filter_map(|card| progress.latest(card));
@@ -143,7 +142,7 @@ fn misconceptions(progress: &Progress) -> Html {
     }
 }
 
-/// Export, import, forget.
+/// Renders the Export, Import and Delete buttons.
 #[hook]
 fn use_transfer(handle: &ProgressHandle, message: &UseStateSetter<String>) -> Html {
     let is_sure = use_state(|| false);
@@ -204,7 +203,7 @@ fn use_transfer(handle: &ProgressHandle, message: &UseStateSetter<String>) -> Ht
     }
 }
 
-/// The text of a backup, also where a spreadsheet has saved it again.
+/// Reads the text of a backup file, even if a spreadsheet application has re-saved it.
 async fn backup(file: &File) -> Result<String, Unread> {
     let readers = file_import::readers().await?;
     let bytes = file_import::bytes_of(&(readers.plain)(file.clone().into()).await).await?;

@@ -1,18 +1,18 @@
-//! Settings that stand in a page's link and are changed on the page.
+//! Hook for page state that lives in the query string.
 //!
-//! Two of them may be changed before the page is drawn again: each change is made to what is newest, not to what was
-//! drawn last, or it would take the one before it back.
+//! The user may make two changes before the page re-renders. Each change must apply to the latest state rather than the
+//! last rendered one, or it would undo the previous change.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
 use yew::prelude::*;
 
-/// The newest settings.
+/// Shared handle to the latest state.
 pub type Linked<T> = Rc<RefCell<T>>;
 
-/// The settings that the link says, until somebody changes them. A page that is drawn again for another reason, while
-/// the link has yet to follow, leaves them as they are.
+/// Tracks the state parsed from the query, plus local changes made since. A re-render that happens before the URL has
+/// caught up does not discard those changes.
 #[hook]
 pub fn use_linked<T: Clone + PartialEq + 'static>(from_link: &T) -> Linked<T> {
     let newest = use_mut_ref(|| from_link.clone());

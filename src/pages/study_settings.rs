@@ -1,4 +1,4 @@
-//! How to study: how much to remember, how much new a day, and until which exam.
+//! The study settings form: desired retention, new cards per day, exam date and selected topics.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -15,7 +15,7 @@ use crate::ui::widgets::{hint, nothing, select};
 const RETENTIONS: [u16; 6] = [80, 85, 90, 92, 95, 97];
 const NEW_A_DAY: [u16; 8] = [0, 5, 10, 15, 20, 30, 50, 100];
 
-/// Keeps another pace.
+/// Updates and persists the study settings, advancing their timestamp.
 pub fn set_pace(handle: &ProgressHandle, set: impl FnOnce(&mut Pace)) {
     let mut pace = handle.progress.pace;
     set(&mut pace);
@@ -23,7 +23,7 @@ pub fn set_pace(handle: &ProgressHandle, set: impl FnOnce(&mut Pace)) {
     handle.set_pace(pace);
 }
 
-/// The settings, with what they come to on the schedule's day.
+/// Renders the form and the effect of the settings on today's schedule.
 pub fn pace(handle: &ProgressHandle, schedule: Option<&Schedule>, topics: &[&'static Topic]) -> Html {
     let present = handle.progress.pace;
     let choose = |label, values: &[u16], present: u16, unit: &'static str, set: fn(&mut Pace, u16)| {
@@ -33,7 +33,7 @@ pub fn pace(handle: &ProgressHandle, schedule: Option<&Schedule>, topics: &[&'st
                 set_pace(&handle, |pace| set(pace, value));
             }
         });
-        // An imported file may say what is none of the usual values.
+        // An imported backup may contain a value that is not one of the options.
         let own = (!values.contains(&present)).then_some(present);
         let options = values.iter().copied().chain(own).map(|value| (value.to_string(), format!("{value}{unit}")));
         select(label, options.collect(), &present.to_string(), on_select)
@@ -48,7 +48,7 @@ pub fn pace(handle: &ProgressHandle, schedule: Option<&Schedule>, topics: &[&'st
                 { choose("New cards a day", &NEW_A_DAY, present.new_a_day, "", |pace, to| pace.new_a_day = to) }
                 { schedule.map(|schedule| html! { <ExamField handle={handle.clone()} today={schedule.today} /> }) }
             </div>
-            // Always an element: with one more or less the fields above would be built anew, and lose the focus.
+            // Always render an element: a change in the child count would recreate the fields above and lose focus.
             { schedule.and_then(exam_plan).map_or_else(nothing, hint) }
             { aim(handle, topics) }
             { hint("To know more of them, each is asked sooner: for 95 % after two fifths of the time that 90 % takes. \
@@ -57,14 +57,14 @@ pub fn pace(handle: &ProgressHandle, schedule: Option<&Schedule>, topics: &[&'st
     }
 }
 
-/// The topics that bring new cards.
+/// Renders the checkboxes for the topics that new cards come from.
 fn aim(handle: &ProgressHandle, known: &[&'static Topic]) -> Html {
     let chosen = learnt(known, &handle.aim);
     let on_toggle = {
         let (handle, known, chosen) = (handle.clone(), known.to_vec(), chosen.clone());
         move |topic: &'static Topic, is_on| {
             let chosen = toggled(&known, &chosen, topic, is_on);
-            // All of them means those of a later release, too.
+            // Store "all" as an empty list, so that it includes topics added in later releases.
             let chosen = if chosen.len() == known.len() { Vec::new() } else { chosen };
             handle.set_aim(chosen.iter().map(|topic| topic.id.to_owned()).collect());
         }
@@ -83,11 +83,11 @@ struct ExamFieldProps {
     today: Day,
 }
 
-/// The day of an exam, if there is one to come.
+/// Date input for the upcoming exam.
 #[component]
 fn ExamField(ExamFieldProps { handle, today }: &ExamFieldProps) -> Html {
-    // What is no such day yet, and the day that it was typed over. Each rendering writes the field, and would take it
-    // away. A day from elsewhere, such as another tab, may do so.
+    // Input that is not yet a valid date, with the date it was typed over. Without this, each render would overwrite
+    // the field. A date changed elsewhere, such as in another tab, still replaces it.
     let draft = use_state(|| None::<(String, Option<Day>)>);
     let exam = handle.progress.pace.exam.filter(|exam| exam > today);
     let typed = (*draft).clone().filter(|(_, over)| *over == exam).map(|(typed, _)| typed);
@@ -95,12 +95,12 @@ fn ExamField(ExamFieldProps { handle, today }: &ExamFieldProps) -> Html {
     let handle = handle.clone();
     let onchange = Callback::from(move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
-        // The browser knows what is half typed, and what lies before `min`.
+        // The browser's validation catches incomplete dates and dates before `min`.
         let (value, is_valid) = (field.value(), field.check_validity());
         if is_valid {
             set_pace(&handle, |pace| pace.exam = Day::parse(&value));
         } else if !value.is_empty() && !value.starts_with('0') {
-            // It says so itself, but not while a year is being typed, which begins as 0002.
+            // Show the browser's message, except while a year is being typed (it starts as 0002).
             field.report_validity();
         }
         draft.set((!is_valid).then_some((value, exam)));
@@ -113,7 +113,7 @@ fn ExamField(ExamFieldProps { handle, today }: &ExamFieldProps) -> Html {
     }
 }
 
-/// What an exam to come makes of the day.
+/// Describes how an upcoming exam affects today's new cards.
 fn exam_plan(schedule: &Schedule) -> Option<String> {
     let days = schedule.pace.exam?.since(schedule.today);
     let (when, n_new) = (when(days), schedule.new_today);

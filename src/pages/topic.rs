@@ -1,4 +1,4 @@
-//! A topic: its question, its lab, the concept, what the notes say and what holds, and the way to its cards.
+//! A topic's page: its labs, the lesson, common myths and a link to its cards.
 
 use yew::prelude::*;
 
@@ -9,7 +9,6 @@ use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::ui::rich_text::definitions;
 
-/// A topic's page.
 pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
     let Texts { concept, doubts, .. } = texts;
     let texts = concept.iter().flat_map(Block::texts).chain(doubts.iter().map(|doubt| doubt.holds.as_slice()));
@@ -61,7 +60,7 @@ fn contents(concept: &[Block], has_doubts: bool) -> Html {
     }
 }
 
-/// The next open topic in teaching order.
+/// Links to the next published topic in teaching order.
 fn onward(topic: &'static Topic) -> Html {
     let mut after = content::TOPICS.iter().skip_while(|other| other.id != topic.id).skip(1);
     match after.find(|topic| topic.is_open) {

@@ -1,11 +1,11 @@
-//! A box to tick for each topic.
+//! A checkbox list of topics.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::content::{self, Topic};
 
-/// The topics, each with how many cards it has; `on_change` gets all that are then chosen, in their order.
+/// Renders a checkbox for each topic, with its card count. `on_toggle` receives the topic and its new state.
 pub fn topic_boxes(
     known: &[&'static Topic],
     chosen: &[&'static Topic],
@@ -24,7 +24,7 @@ pub fn topic_boxes(
     }
 }
 
-/// The topics that are chosen after one box has changed, in their order.
+/// Returns the selection after one checkbox has changed, in the order of `topics`.
 pub fn toggled(
     known: &[&'static Topic],
     chosen: &[&'static Topic],
@@ -35,7 +35,7 @@ pub fn toggled(
     known.iter().copied().filter(is_chosen).collect()
 }
 
-/// A box to tick, with its name.
+/// Renders a labelled checkbox.
 pub fn checkbox(key: &'static str, name: String, is_on: bool, on_change: impl Fn(bool) + 'static) -> Html {
     let onchange = Callback::from(move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();

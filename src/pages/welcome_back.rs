@@ -1,7 +1,7 @@
-//! What the home page says to somebody who has answered cards: what is due, how long it takes, and how far the exam is.
-//! After a break it shows how the cards that wait are spread over the next days.
+//! Home page section for returning students: cards due, estimated time and days until the exam. After a break it shows
+//! how the backlog is spread over the next days.
 //!
-//! It counts by memories, so it is in the part of the program that studies, and comes when the page stands.
+//! It needs the FSRS scheduler, so it lives in the study chunk and is lazy-loaded after the home page has rendered.
 
 use yew::prelude::*;
 
@@ -24,12 +24,12 @@ fn back(_: &()) -> Html {
     html! { <Back /> }
 }
 
-/// How many days the plan after a break shows.
+/// Number of days shown in the catch-up plan after a break.
 const N_DAYS: u32 = 4;
-/// How many cards stand on each other in the picture of a day.
+/// Number of card squares per column in a day's chart.
 const N_ROWS: usize = 4;
 
-/// What waits for the student.
+/// Summary of the student's workload.
 #[component]
 fn Back() -> Html {
     let handle = use_progress();
@@ -72,7 +72,7 @@ fn Back() -> Html {
     }
 }
 
-/// What today's cards are: known, missed, or new, and of which topics.
+/// Describes today's queue: the numbers of reviews, missed cards and new cards, and the new cards' topics.
 fn parts(progress: &Progress, queue: &[&str]) -> String {
     let standings = progress.standings(queue);
     let count = |is_meant: fn(&Standing) -> bool| standings.iter().filter(|standing| is_meant(standing)).count();
@@ -91,7 +91,7 @@ fn parts(progress: &Progress, queue: &[&str]) -> String {
     listed(&parts) + "."
 }
 
-/// `a`, `a and b`, `a, b and c`.
+/// Joins items as `a`, `a and b` or `a, b and c`.
 fn listed(parts: &[&str]) -> String {
     match parts {
         [] => String::new(),
@@ -107,7 +107,7 @@ fn tomorrow(topics: &[&'static Topic], aim: &[String], progress: &Progress, now:
     }
 }
 
-/// How many cards the next days bring, each a small square: solid for today.
+/// Renders the forecast with one square per card. Today's squares are solid.
 fn days(schedule: &Schedule) -> Html {
     let day = |(ahead, [n_due, n_new]): (u32, [usize; 2])| {
         let n = n_due + n_new;
@@ -135,13 +135,13 @@ fn weekday(day: Day) -> &'static str {
     ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"][day.weekday()]
 }
 
-/// The days until the exam, a stroke each, and whether every card will be seen by then.
+/// Renders a timeline to the exam with one tick per day, and warns if not every card can be seen in time.
 fn until_exam(schedule: &Schedule, learnt: &[&'static Topic]) -> Html {
     let n_days = schedule.pace.exam.map_or(0, |exam| exam.since(schedule.today));
     let Some(exam) = schedule.pace.exam.filter(|_| n_days > 0) else { return nothing() };
     const WIDTH: u32 = 560;
     let x = |at: u32| 6 + at * (WIDTH - 12) / n_days;
-    // More strokes than this are a grey bar.
+    // More than 100 ticks would merge into a grey bar.
     let step = n_days.div_ceil(100);
     let stroke = |at: u32| format!("M{} 30V{}", x(at), if (at / step).is_multiple_of(5) { 14 } else { 20 });
     let strokes: String = (1..n_days).filter(|at| at.is_multiple_of(step)).map(stroke).collect();

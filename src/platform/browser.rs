@@ -1,7 +1,7 @@
-//! What the playground asks of the browser, each in one place and each allowed to fail.
+//! Wrappers around browser APIs (history, focus, clipboard, localStorage and so on) that tolerate failure.
 //!
-//! Nothing here is called while a page renders: pages render natively, too. Storage may be blocked (a page embedded in
-//! another site), the clipboard may be refused, and neither may break the page.
+//! Do not call these during rendering, because pages also render natively. Storage may be blocked (in a third-party
+//! iframe) and clipboard access may be denied; neither may break the page.
 
 use std::cell::RefCell;
 
@@ -13,22 +13,21 @@ use yew::platform::spawn_local;
 
 use crate::platform::local_date::Moment;
 
-/// Whether the program runs in a browser. In prerendered pages nothing moves, and nobody listens.
+/// Whether the code runs in a browser. False while prerendering, where there are no animations or events.
 pub const IS_LIVE: bool = cfg!(target_arch = "wasm32");
 
 fn window() -> Option<Window> {
     web_sys::window()
 }
 
-/// The page's document.
 pub fn document() -> Option<Document> {
     window()?.document()
 }
 
-/// What pages' addresses begin with where the site is one file, in which they stand behind the number sign.
+/// The URL prefix of the single-file build, which uses hash routing.
 pub const FRAGMENT: &str = "#/";
 
-/// The path and the query of the address, as they stand.
+/// Returns the current URL's path and query string, still encoded.
 pub fn address() -> Option<(String, String)> {
     let location = window()?.location();
     if !is_one_file()? {
@@ -39,66 +38,66 @@ pub fn address() -> Option<(String, String)> {
     Some((path.to_owned(), query.to_owned()))
 }
 
-/// Whether the site is one file.
+/// Returns whether this is the single-file build.
 fn is_one_file() -> Option<bool> {
     Some(document()?.document_element()?.get_attribute("data-root")?.ends_with(FRAGMENT))
 }
 
-/// A path of the site as a whole address.
+/// Resolves a site path to an absolute URL.
 pub fn absolute(path: &str) -> String {
     whole(path).map_or_else(String::new, |url| url.href())
 }
 
-/// An address that the page's root element names, such as that of the words, made whole.
+/// Resolves the URL in an attribute of the root element, such as `data-words`.
 pub fn named_address(attribute: &str) -> Option<Url> {
     whole(&document()?.document_element()?.get_attribute(attribute)?)
 }
 
-/// An address that may be relative to the page.
+/// Resolves a URL against the document's base URL.
 fn whole(address: &str) -> Option<Url> {
     Url::new_with_base(address, &document()?.base_uri().ok()??).ok()
 }
 
-/// What the page's head tells other sites, such as its address, `og:url`.
+/// Returns the content of a `<meta property>` tag, such as `og:url`.
 pub fn meta_property(property: &str) -> Option<String> {
     let meta = document()?.query_selector(&format!("meta[property=\"{property}\"]")).ok()??;
     meta.get_attribute("content")
 }
 
-/// Adds an entry to the history.
+/// Pushes a history entry.
 pub fn push_address(address: &str) {
     if let Some(history) = window().and_then(|window| window.history().ok()) {
-        // Refused only where the page has no address of its own, such as in a sandboxed frame: the page works on.
+        // Fails only if the page has no URL of its own, as in a sandboxed iframe. The page still works.
         let _ = history.push_state_with_url(&JsValue::NULL, "", Some(address));
     }
 }
 
-/// Loads the page afresh from its present address.
+/// Reloads the page.
 pub fn reload() {
     if let Some(window) = window() {
-        // Refused in frames without an origin: they stay as they are.
+        // Fails in iframes with an opaque origin, which then stay as they are.
         let _ = window.location().reload();
     }
 }
 
-/// Whether the reader asked the browser to save data.
+/// Returns whether the user has turned on Save-Data.
 pub fn saves_data() -> bool {
     let get = |of: &JsValue, name: &str| js_sys::Reflect::get(of, &JsValue::from_str(name)).ok();
     let connection = window().and_then(|window| get(&window.navigator(), "connection"));
     connection.and_then(|connection| get(&connection, "saveData")).is_some_and(|saves| saves.is_truthy())
 }
 
-/// Ends once what has just begun on the page has had some frames, and the browser has nothing else to do.
+/// Resolves after a few animation frames, once the browser is idle (`requestIdleCallback`).
 #[cfg(feature = "split")]
 pub async fn idle() {
-    /// How long those frames take, and how long a busy browser is waited for after them, in milliseconds.
+    /// The initial delay, and the longest further wait for a busy browser, in milliseconds.
     const FRAMES_MS: u32 = 100;
     const PATIENCE_MS: u32 = 500;
     let idle = js_sys::Promise::new(&mut |resolve, _| {
         let ask = move || {
             let options = web_sys::IdleRequestOptions::new();
             options.set_timeout(PATIENCE_MS);
-            // Safari does not say when it is idle.
+            // Safari has no `requestIdleCallback`.
             if window().is_none_or(|window| window.request_idle_callback_with_options(&resolve, &options).is_err()) {
                 let _ = resolve.call0(&JsValue::NULL);
             }
@@ -108,7 +107,7 @@ pub async fn idle() {
     let _ = JsFuture::from(idle).await;
 }
 
-/// Changes the address of the current entry.
+/// Replaces the URL of the current history entry.
 pub fn replace_address(address: &str) {
     if let Some(history) = window().and_then(|window| window.history().ok()) {
         let state = history.state().unwrap_or(JsValue::NULL);
@@ -116,21 +115,21 @@ pub fn replace_address(address: &str) {
     }
 }
 
-/// Remembers with the current history entry how far the page is scrolled.
+/// Saves the scroll position in the current history entry.
 pub fn remember_scroll() {
     let Some(window) = window() else { return };
     let (Ok(history), Ok(y)) = (window.history(), window.scroll_y()) else { return };
     let _ = history.replace_state(&JsValue::from_f64(y), "");
 }
 
-/// Scrolls to where the current history entry was left, or to the top.
+/// Restores the current history entry's scroll position, or scrolls to the top.
 pub fn restore_scroll() {
     let Some(window) = window() else { return };
     let y = window.history().ok().and_then(|history| history.state().ok()?.as_f64()).unwrap_or(0.0);
     window.scroll_to_with_x_and_y(0.0, y);
 }
 
-/// Scrolls to what the link asked for, if the page marks such a place, or to the page's start.
+/// Scrolls to the element that the URL targets (marked `data-asked`), or to the top.
 pub fn scroll_to_asked() {
     match document().and_then(|document| document.query_selector("[data-asked]").ok()?) {
         Some(asked) => asked.scroll_into_view(),
@@ -138,22 +137,22 @@ pub fn scroll_to_asked() {
     }
 }
 
-/// Sets the title of the tab.
+/// Sets the document title.
 pub fn set_title(title: &str) {
     if let Some(document) = document() {
         document.set_title(title);
     }
 }
 
-/// Whether a key was pressed in a field, which has a use of its own for it.
+/// Returns whether a key event's target is a form field, which handles keys itself.
 pub fn is_in_field(event: &web_sys::KeyboardEvent) -> bool {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     target.is_some_and(|element| matches!(element.tag_name().as_str(), "INPUT" | "TEXTAREA" | "SELECT"))
 }
 
-/// Types a text where the cursor is, so that the browser can undo it; whether it did.
+/// Inserts text at the cursor so that the browser can undo it. Returns whether it succeeded.
 pub fn insert_text(text: &str) -> bool {
-    // The call is called outdated, and nothing else keeps what can be undone.
+    // `execCommand` is deprecated, but nothing else preserves the undo stack.
     let insert = || {
         let document = document()?;
         let command = js_sys::Reflect::get(&document, &JsValue::from_str("execCommand")).ok()?;
@@ -163,7 +162,7 @@ pub fn insert_text(text: &str) -> bool {
     insert().is_some_and(|is_done| is_done.is_truthy())
 }
 
-/// Moves the focus to the first element that matches, if there is one, without scrolling to it.
+/// Focuses the first matching element, if any, without scrolling.
 pub fn focus(selector: &str) {
     let Some(element) = document().and_then(|document| document.query_selector(selector).ok()?) else { return };
     match element.dyn_ref::<HtmlElement>() {
@@ -176,8 +175,8 @@ pub fn focus(selector: &str) {
     }
 }
 
-/// Moves the focus to the first element that matches, and the page up to it where it stands above what is seen: the
-/// button that leads on is in sight wherever the reader has scrolled.
+/// Focuses the first matching element, and scrolls up to it if it is above the viewport. This keeps a "next" button
+/// visible wherever the user has scrolled.
 pub fn lead_to(selector: &str) {
     focus(selector);
     let element = document().and_then(|document| document.query_selector(selector).ok()?);
@@ -186,10 +185,10 @@ pub fn lead_to(selector: &str) {
     }
 }
 
-/// How far down the page what was reached may stand, as a share of its height.
+/// The lowest position for a revealed element, as a fraction of the viewport height.
 const REACHED_AT: f64 = 0.4;
 
-/// Moves the focus to the first element that matches, and scrolls until what stands below it is in sight, too.
+/// Focuses the first matching element, and scrolls down until the content below it is visible too.
 pub fn reach(selector: &str) {
     focus(selector);
     let element = document().and_then(|document| document.query_selector(selector).ok()?);
@@ -202,7 +201,7 @@ pub fn reach(selector: &str) {
     }
 }
 
-/// Moves the focus to an element of a picture.
+/// Focuses an SVG or HTML element.
 pub fn focus_element(element: &Element) {
     if let Some(element) = element.dyn_ref::<web_sys::SvgElement>() {
         let _ = element.focus();
@@ -211,7 +210,7 @@ pub fn focus_element(element: &Element) {
     }
 }
 
-/// Moves the focus to the first element that matches, if what had it is gone.
+/// Focuses the first matching element if the focused element was removed.
 pub fn focus_if_lost(selector: &str) {
     let active = document().and_then(|document| document.active_element());
     if active.is_none_or(|element| element.tag_name() == "BODY") {
@@ -219,8 +218,8 @@ pub fn focus_if_lost(selector: &str) {
     }
 }
 
-/// Moves the focus to the first element that matches, unless something has it that keys operate. A click beside all
-/// controls gives it to what is around them, such as the whole page.
+/// Focuses the first matching element unless a control has the focus. A click outside all controls focuses a container
+/// such as `<main>`, which does not count.
 pub fn focus_if_idle(selector: &str) {
     let active = document().and_then(|document| document.active_element());
     if active.is_none_or(|element| matches!(element.tag_name().as_str(), "BODY" | "MAIN" | "H1")) {
@@ -228,14 +227,14 @@ pub fn focus_if_idle(selector: &str) {
     }
 }
 
-/// Scrolls the element of that id into view.
+/// Scrolls the element with this id into view.
 pub fn scroll_to(id: &str) {
     if let Some(element) = document().and_then(|document| document.get_element_by_id(id)) {
         element.scroll_into_view();
     }
 }
 
-/// Sets or removes an attribute of the root element; the style sheet and tests look at it.
+/// Sets or removes an attribute of the root element, for style sheets and tests.
 pub fn set_root_attribute(name: &str, value: Option<&str>) {
     let Some(root) = document().and_then(|document| document.document_element()) else { return };
     let _ = match value {
@@ -244,23 +243,23 @@ pub fn set_root_attribute(name: &str, value: Option<&str>) {
     };
 }
 
-/// An attribute of the root element.
+/// Returns an attribute of the root element.
 pub fn root_attribute(name: &str) -> Option<String> {
     document()?.document_element()?.get_attribute(name)
 }
 
 thread_local! {
-    /// The pictures that stood in the page before the program took it over, as long as nothing else shows them.
+    /// The prerendered SVGs of a lesson's figures, until each is taken.
     static FIRST_FRAMES: RefCell<Vec<Option<Node>>> = const { RefCell::new(Vec::new()) };
 }
 
 thread_local! {
-    /// The picture of a lab that has to work its run out, as it stood in the page.
+    /// The prerendered SVG of a lab whose first run is slow to compute.
     static FIRST_PICTURE: RefCell<Option<Node>> = const { RefCell::new(None) };
 }
 
-/// Keeps the pictures of a lesson's figures and of a lab's first run, which will be gone once the program draws the
-/// page.
+/// Saves the prerendered SVGs of a lesson's figures and of a lab's first run, which mounting the app removes from the
+/// DOM.
 #[cfg(target_arch = "wasm32")]
 pub fn keep_first_frames() {
     let is_first_run = address().is_some_and(|(_, query)| query.is_empty());
@@ -271,65 +270,66 @@ pub fn keep_first_frames() {
     FIRST_FRAMES.set(frames.unwrap_or_default());
 }
 
-/// The first picture of a lab that has to work its run out.
+/// Selector of the prerendered SVG in labs whose first run is slow to compute.
 #[cfg(target_arch = "wasm32")]
 const FIRST_RUN: &str = ":is(.queues, .cache, .rebalancing) #picture svg[role=img]";
 
-/// The picture of the lab that stood in the page's HTML; only once.
+/// Takes the lab's prerendered SVG. Later calls return `None`.
 pub fn first_picture() -> Option<Node> {
     FIRST_PICTURE.take()
 }
 
-/// The picture that stood in the page's HTML as its nth figure, from 1; only once.
+/// Takes the prerendered SVG of the `nth` figure, counted from 1. Later calls return `None`.
 pub fn first_frame(nth: usize) -> Option<Node> {
     FIRST_FRAMES.with_borrow_mut(|frames| frames.get_mut(nth.checked_sub(1)?)?.take())
 }
 
-/// Whether nothing is to move by itself.
+/// Returns whether the user or the embed host has turned animation off.
 pub fn wants_no_motion() -> bool {
     has("(prefers-reduced-motion: reduce)") || has_root_attribute("data-still")
 }
 
-/// Whether the root element has an attribute: the page's scripts set some.
+/// Returns whether the root element has an attribute. The page's scripts set some.
 pub fn has_root_attribute(name: &str) -> bool {
     document().and_then(|document| document.document_element()).is_some_and(|root| root.has_attribute(name))
 }
 
-/// The current time in milliseconds since 1970.
+/// Returns the Unix time in milliseconds.
 pub fn now_ms() -> f64 {
     js_sys::Date::now()
 }
 
-/// The present moment, and what the clock on the wall is ahead of UTC.
+/// Returns the current time and UTC offset.
 pub fn moment() -> Moment {
-    // The browser counts the offset the other way round, and within a day.
+    // `getTimezoneOffset` has the opposite sign, and is always less than a day.
     let zone_min = -js_sys::Date::new_0().get_timezone_offset() as i16;
     Moment { at: now_ms() as u64, zone_min }
 }
 
-/// The time in milliseconds for durations. Outside a browser no time passes.
+/// Returns a time in milliseconds for measuring durations. Always zero outside a browser.
 pub fn clock_ms() -> f64 {
     if IS_LIVE { now_ms() } else { 0.0 }
 }
 
-/// Whether the page is narrower than the width at which diagrams run from left to right.
+/// Returns whether the viewport is too narrow for left-to-right diagrams.
 pub fn is_narrow() -> bool {
     has("(max-width: 40rem)")
 }
 
-/// Whether the page is too low for a picture, its timeline and what stands around them, and not a phone's.
+/// Returns whether the viewport is too short for a visualisation with its timeline and surroundings, but wider than a
+/// phone's.
 pub fn is_low() -> bool {
     has("(max-height: 32.5rem) and (min-width: 30rem)")
 }
 
-/// Whether the page is as a media query says.
+/// Evaluates a media query.
 pub fn has(query: &str) -> bool {
     let query = window().and_then(|window| window.match_media(query).ok()?);
     query.is_some_and(|query| query.matches())
 }
 
-/// Whether the panel around what a selector finds is in sight. A panel's place is known even where its content was not
-/// laid out; where the page was changed since it was painted, asking has it laid out at once.
+/// Returns whether the panel around the matching element is in the viewport. A panel has a position even if its content
+/// was not laid out. Forces a reflow if the DOM changed since the last paint.
 pub fn is_panel_in_sight(selector: &str) -> bool {
     let found = document().and_then(|document| document.query_selector(selector).ok()?);
     let Some(panel) = found.and_then(|found| found.closest(".panel").ok()?) else { return true };
@@ -338,22 +338,22 @@ pub fn is_panel_in_sight(selector: &str) -> bool {
     area.bottom() > 0.0 && height.is_none_or(|height| area.top() < height)
 }
 
-/// Whether the first such element is in the page and has no room there.
+/// Returns whether the first matching element exists and has zero width.
 pub fn is_hidden(selector: &str) -> bool {
     let found = document().and_then(|document| document.query_selector(selector).ok()?);
     found.is_some_and(|found| found.get_bounding_client_rect().width() == 0.0)
 }
 
-/// Asks one of the page's own scripts for something that the program leaves to it: an event on the document.
+/// Sends a request to one of the page's JavaScript files, as a custom event on the document.
 pub fn ask_script(name: &str, detail: &[(&str, &str)]) {
     dispatch(name, detail.iter().map(|(key, value)| (*key, JsValue::from_str(value))));
 }
 
-/// Sends an event on the document, with an object of these values.
+/// Dispatches a custom event on the document, with these values as its `detail` object.
 pub fn dispatch<'a>(name: &str, detail: impl Iterator<Item = (&'a str, JsValue)>) {
     let values = js_sys::Object::new();
     for (key, value) in detail {
-        // Fails for objects that refuse new values only.
+        // Fails only for non-extensible objects.
         let _ = js_sys::Reflect::set(&values, &JsValue::from_str(key), &value);
     }
     let options = web_sys::CustomEventInit::new();
@@ -364,7 +364,7 @@ pub fn dispatch<'a>(name: &str, detail: impl Iterator<Item = (&'a str, JsValue)>
     }
 }
 
-/// Asks one of the page's own scripts for the text that it makes of a file; none if it can make none.
+/// Asks one of the page's JavaScript files to convert a file to text. Returns `None` if it cannot.
 pub async fn text_by_script(name: &str, file: &Blob) -> Option<String> {
     let answer = js_sys::Promise::new(&mut |resolve, reject| {
         let values: [(&str, JsValue); 3] =
@@ -374,10 +374,10 @@ pub async fn text_by_script(name: &str, file: &Blob) -> Option<String> {
     JsFuture::from(answer).await.ok()?.as_string()
 }
 
-/// Puts text into the clipboard.
+/// Copies text to the clipboard.
 ///
 /// # Errors
-/// The browser refused: the page is not focused or has no permission.
+/// Fails if the page is not focused or lacks permission.
 pub async fn copy(text: &str) -> Result<(), ()> {
     let clipboard = window().ok_or(())?.navigator().clipboard();
     if clipboard.is_undefined() {
@@ -386,13 +386,13 @@ pub async fn copy(text: &str) -> Result<(), ()> {
     JsFuture::from(clipboard.write_text(text)).await.map(|_| ()).map_err(|_| ())
 }
 
-/// By then every browser has begun to save a file.
+/// Delay before revoking a download's object URL, by when every browser has started the download.
 const SAVED_AFTER_MS: u32 = 10_000;
 
-/// Offers a text as a file to save.
+/// Downloads text as a file.
 ///
 /// # Errors
-/// The browser refused to make the file.
+/// Fails if the browser cannot create the blob.
 pub fn save_file(name: &str, kind: &str, text: &str) -> Result<(), JsValue> {
     let document = document().ok_or(JsValue::NULL)?;
     let options = BlobPropertyBag::new();
@@ -404,18 +404,16 @@ pub fn save_file(name: &str, kind: &str, text: &str) -> Result<(), JsValue> {
     link.set_href(&url);
     link.set_download(name);
     link.click();
-    // Safari begins to read it after the click.
+    // Safari reads the blob only after the click returns.
     Timeout::new(SAVED_AFTER_MS, move || drop(Url::revoke_object_url(&url))).forget();
     Ok(())
 }
 
-/// Whether the page has the whole screen.
 pub fn fills_screen() -> bool {
     document().is_some_and(|document| document.fullscreen_element().is_some())
 }
 
-/// Gives the page the whole screen, or gives that back. Only a press may ask for it, and a browser may refuse: then the
-/// page stays as it is.
+/// Enters or exits full screen. Entering needs a user gesture. If the browser refuses, nothing changes.
 pub fn fill_screen(is_wanted: bool) {
     if fills_screen() == is_wanted {
         return;
@@ -429,63 +427,63 @@ pub fn fill_screen(is_wanted: bool) {
         false => call(&document.into(), "exitFullscreen"),
     });
     if let Some(asked) = asked {
-        // Who refuses says so here, and nobody has to hear of it.
+        // Await the promise so that a refusal is not logged as an unhandled rejection.
         spawn_local(async move { drop(JsFuture::from(asked).await) });
     }
 }
 
-/// Tells the page that there is another room for it, as a window does whose size changes.
+/// Dispatches a `resize` event on the window, so that views measure their space again.
 pub fn tell_resized() {
     if let (Some(window), Ok(event)) = (window(), web_sys::Event::new("resize")) {
         let _ = window.dispatch_event(&event);
     }
 }
 
-/// Opens the browser's own dialog for printing.
+/// Opens the print dialog.
 pub fn print() {
     if let Some(window) = window() {
-        // Refused in frames that may not: then nothing happens, as the frame's host wants it.
+        // Fails in iframes whose host forbids printing.
         let _ = window.print();
     }
 }
 
-/// A text as a file is read; `None` if the browser has no room for it.
+/// Wraps text in a blob, so that it can be read like a file. Returns `None` if the browser is out of memory.
 pub fn blob_of(text: &str) -> Option<Blob> {
     Blob::new_with_str_sequence(&js_sys::Array::of1(&JsValue::from_str(text))).ok()
 }
 
-/// The bytes of a file from one place up to another; `None` if the browser cannot read it.
+/// Reads the bytes `from..to` of a blob. Returns `None` if the browser cannot read it.
 pub async fn piece_of(blob: &Blob, from: usize, to: usize) -> Option<Vec<u8>> {
     let piece = blob.slice_with_f64_and_f64(from as f64, to as f64).ok()?;
     let buffer = JsFuture::from(piece.array_buffer()).await.ok()?;
     Some(js_sys::Uint8Array::new(&buffer).to_vec())
 }
 
-/// A number that nobody can foresee: the only entropy of the playground, behind the *new seed* button.
+/// Returns a random seed for the *New seed* button. This is the app's only source of entropy.
 ///
-/// Small enough to be read aloud from a link.
+/// The seed is small enough to read aloud from a URL.
 pub fn new_seed() -> Option<u64> {
     getrandom::u32().ok().map(|random| u64::from(random % 1_000_000))
 }
 
-/// Asks the browser to keep the site's data until the reader deletes them, and says whether it promises to. The browser
-/// may ask the reader.
+/// Requests persistent storage (`navigator.storage.persist()`) and returns whether it was granted. The browser may
+/// prompt the user.
 pub async fn promises_to_keep() -> bool {
     let manager = window().map(|window| window.navigator().storage()).filter(|manager| !manager.is_undefined());
     let Some(Ok(answer)) = manager.map(|manager| manager.persist()) else { return false };
     JsFuture::from(answer).await.is_ok_and(|promises| promises.is_truthy())
 }
 
-/// The browser's local storage, which may be blocked or full.
+/// Access to localStorage, which may be blocked or full, and to sessionStorage.
 pub mod storage {
     use web_sys::Storage;
 
-    /// Why nothing could be kept.
+    /// The reason that a storage operation failed.
     #[derive(Debug, Clone, Copy, PartialEq, Eq)]
     pub enum StorageError {
-        /// The browser does not let this page keep anything.
+        /// The browser denies this page access to storage.
         Blocked,
-        /// There is no room left.
+        /// The quota is exceeded.
         Full,
     }
 
@@ -493,7 +491,7 @@ pub mod storage {
         super::window().and_then(|window| window.local_storage().ok()?).ok_or(StorageError::Blocked)
     }
 
-    /// The text kept under a key.
+    /// Reads a value from localStorage.
     ///
     /// # Errors
     /// [`StorageError::Blocked`]
@@ -501,7 +499,7 @@ pub mod storage {
         local()?.get_item(key).map_err(|_| StorageError::Blocked)
     }
 
-    /// Keeps a text under a key.
+    /// Writes a value to localStorage.
     ///
     /// # Errors
     /// [`StorageError`]
@@ -513,17 +511,17 @@ pub mod storage {
         super::window()?.session_storage().ok()?
     }
 
-    /// The text that this tab keeps until it is closed.
+    /// Reads a value from sessionStorage.
     pub fn read_in_tab(key: &str) -> Option<String> {
         of_tab()?.get_item(key).ok()?
     }
 
-    /// Keeps a text until the tab is closed, if there is room: it has a room of its own, beside that of [`write`].
+    /// Writes a value to sessionStorage, whose quota is separate from that of [`write()`]. Returns `None` on failure.
     pub fn write_in_tab(key: &str, text: &str) -> Option<()> {
         of_tab()?.set_item(key, text).ok()
     }
 
-    /// Forgets what is kept under a key.
+    /// Removes a value from localStorage.
     ///
     /// # Errors
     /// [`StorageError::Blocked`]

@@ -1,14 +1,14 @@
-//! A page in another site's page: what the host asks of it, and what it tells the host.
+//! Embedding in an iframe: the host's options, and messages to the host.
 //!
 //! ```text
 //! labs/quorum/?n=3&w=2&embed=1&theme=dark&lock=n,w
-//!              page's own     for the frame: kept in the address, never seen by the page
+//!              page query  embed options: kept in the URL, hidden from the page
 //! ```
 //!
-//! Nearly all of embedding is of no use to a page that stands by itself. So it is `static/frame.js`, which the page
-//! loads only where its query has `embed=1`: it hides and locks, announces the height and talks to the host. Here is
-//! what only the program can do: to keep the frame's parameters out of the page's own query and in its address, to give
-//! locked settings back what they were ([`held`]), to mark a goal, and to tell the script what happened ([`tell`]).
+//! Standalone pages need almost none of this, so most of it is in `static/frame.js`, which loads only if the query has
+//! `embed=1`. That script hides and locks elements, reports the height and talks to the host. This module does the rest.
+//! It separates the embed options from the page's query while keeping them in the URL, restores locked settings
+//! ([`apply_locks`]), adds the host's goal, and sends events to the script ([`post_to_host`]).
 
 use std::cell::RefCell;
 
@@ -17,24 +17,23 @@ use wasm_bindgen::JsValue;
 use crate::platform::browser;
 use crate::platform::query::Fields;
 
-/// The parameters of the frame, in the order in which they are documented.
+/// The query keys of the embed options, in documentation order.
 pub const KEYS: [&str; 11] =
     ["embed", "theme", "lang", "lock", "hide", "motion", "goal", "preset", "store", "course", "fit"];
 
-/// The parameter that names the preset to begin with.
+/// The query key that selects the initial preset.
 const PRESET: &str = "preset";
-/// The event by which the program tells the frame's script something.
+/// The name of the DOM event that carries messages to `frame.js`.
 const TOLD: &str = "faultline";
-/// What is said above the conditions of a host's goal.
+/// The start of the challenge line for a host's goal. Its conditions follow.
 const GOAL: &str = "goal\tgoal\tGoal\tReach all of this:\t\t";
 
 thread_local! {
-    /// The frame's part of the query with which the page was opened; empty for a page that stands by itself.
+    /// The embed options in the initial URL. Empty for a standalone page.
     static KEPT: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
-/// Splits a query into the page's own and the frame's part. A page that is not embedded has no such part, except that
-/// its link may name a preset.
+/// Splits a query into the page's query and the embed options. Without `embed=1`, the only embed option is `preset`.
 pub fn split(query: &str) -> (String, String) {
     let is_pair = |pair: &&str| !pair.is_empty();
     let pairs = || query.split('&').filter(is_pair);
@@ -44,28 +43,27 @@ pub fn split(query: &str) -> (String, String) {
     (own.join("&"), frames.join("&"))
 }
 
-/// Remembers the frame's part of the query with which the page is opened.
+/// Stores the embed options of the initial URL.
 pub fn begin(query: &str) {
     KEPT.set(split(query).1);
 }
 
-/// Whether the page stands in another site's.
+/// Returns whether the page has any embed options.
 pub fn is_on() -> bool {
     KEPT.with_borrow(|kept| !kept.is_empty())
 }
 
-/// Whether a lab may begin with its story: on a page by itself, and in a frame whose host has asked for nothing that a
-/// story would change.
+/// Returns whether a lab may open with its story: on a standalone page, or in an embed with no lock, goal or preset.
 pub fn tells_story() -> bool {
     !is_on() || !["lock", "goal", PRESET].into_iter().any(|key| given(key).is_some())
 }
 
-/// Whether the host has the page keep nothing, which is what it does unless it is asked to.
+/// Returns whether persistence is off, which is the default in an embed unless `store=1`.
 pub fn keeps_nothing() -> bool {
     given("embed").is_some() && given("store").as_deref() != Some("1")
 }
 
-/// An address of this page with the frame's part.
+/// Appends the embed options to a URL.
 pub fn kept_in(mut address: String) -> String {
     KEPT.with_borrow(|kept| {
         if !kept.is_empty() {
@@ -76,23 +74,23 @@ pub fn kept_in(mut address: String) -> String {
     address
 }
 
-/// The value of a parameter of the frame, if it stands in the page's address.
+/// Returns the value of an embed option.
 fn given(key: &str) -> Option<String> {
     KEPT.with_borrow(|kept| if kept.is_empty() { None } else { Fields::parse(kept).take_text(key) })
 }
 
-/// The preset that the link names.
+/// Returns the preset that the URL selects.
 pub fn preset() -> Option<String> {
     given(PRESET)
 }
 
-/// Whether the host has locked settings.
+/// Returns whether the host has locked any settings.
 pub fn has_locks() -> bool {
     given("lock").is_some()
 }
 
-/// The query that an edit may lead to, where some settings are locked: they are as `before`, all others as in `next`.
-/// None where nothing is locked.
+/// Merges two queries, taking locked settings from `before` and all others from `next`. Returns `None` if nothing is
+/// locked.
 pub fn held(next: &str, before: &str) -> Option<String> {
     let lock = given("lock")?;
     let is_locked = |pair: &&str| lock.split(',').any(|key| key == key_of(pair));
@@ -101,22 +99,23 @@ pub fn held(next: &str, before: &str) -> Option<String> {
     Some(kept.chain(free).filter(|pair| !pair.is_empty()).collect::<Vec<_>>().join("&"))
 }
 
-/// The host's goal, as a line of a lab's challenges: `nothing_lost:kept,leader_crashes_min:1`.
+/// Converts the host's goal, such as `nothing_lost:kept,leader_crashes_min:1`, to a challenge line of the exercises
+/// format.
 pub fn goal_line() -> Option<String> {
     let goal = given("goal")?;
-    // One line, whatever the link holds.
+    // Replace control characters, so that a URL cannot inject further lines.
     let conditions = goal.replace(|c: char| c.is_control(), " ").replace(':', "=").replace(',', "\t");
     Some(format!("{GOAL}{conditions}\n"))
 }
 
-/// Tells the host something: a message of this kind with these values, which are texts, truths or null. Nobody hears it
-/// where the page stands by itself.
+/// Posts a message of type `kind` to the host. Values are strings, booleans or null. Has no effect on a standalone
+/// page.
 pub fn tell(kind: &str, values: &[(&str, JsValue)]) {
     let kind = [("type", JsValue::from_str(kind))];
     browser::dispatch(TOLD, kind.iter().chain(values).cloned());
 }
 
-/// The name of a pair. Those that matter here need no encoding.
+/// Returns the key of a `key=value` pair. The keys used here need no decoding.
 fn key_of<'a>(pair: &&'a str) -> &'a str {
     pair.split('=').next().unwrap_or(pair)
 }

@@ -1,7 +1,7 @@
-//! Fetching texts, style sheets and code, and what a page says meanwhile.
+//! Fetches text bundles, style sheets and wasm chunks, and renders their loading and error states.
 //!
-//! After a new release the files of the old one may be gone from the host. A page that was open all the while is then
-//! loaded afresh.
+//! A deployment may remove the previous release's files from the host. If a fetch fails and the host has a newer
+//! release, the page reloads.
 
 use std::pin::Pin;
 use std::rc::Rc;
@@ -17,7 +17,7 @@ use crate::content::{self, Pack};
 use crate::platform::browser;
 use crate::platform::embed;
 
-/// How the fetching goes. Whoever waits knows whether everything is there.
+/// The error state of a fetch, with a retry callback. Callers check for themselves whether the data has arrived.
 #[derive(Clone)]
 pub struct Loading {
     failure: Option<Rc<str>>,
@@ -25,7 +25,7 @@ pub struct Loading {
 }
 
 impl Loading {
-    /// What stands in the place of what is fetched.
+    /// Renders a loading message, or the error.
     pub fn view(&self) -> Html {
         match self.failure {
             Some(_) => self.trouble(),
@@ -33,7 +33,7 @@ impl Loading {
         }
     }
 
-    /// What stands there if nobody waits for it: only that it did not come.
+    /// Renders only the error, for content that the user is not waiting for.
     pub fn trouble(&self) -> Html {
         let Some(why) = &self.failure else { return html! { <div hidden=true></div> } };
         html! {
@@ -42,7 +42,7 @@ impl Loading {
                 <p>
                     <button type="button" onclick={self.retry.clone()}>{ "Try again" }</button>
                     { " " }
-                    // Helps where the site was replaced and the host does not show that. A link costs less code.
+                    // Helps if a new release is deployed but goes undetected. A link needs less code than a button.
                     <a class="button" href="">{ "Reload the page" }</a>
                 </p>
             </div>
@@ -50,17 +50,17 @@ impl Loading {
     }
 }
 
-/// Fetches texts that are shown, and renders anew when they are there.
+/// Fetches text bundles and re-renders when they arrive.
 #[hook]
 pub fn use_loading(packs: Vec<Pack>) -> Loading {
     let is_there = packs.iter().all(|pack| pack.texts().is_some());
     use_fetching(packs.clone(), is_there, move || Box::pin(async { Asked::new(packs, None)?.take_in().await }))
 }
 
-/// Something that is being fetched; a failure is the end of a sentence.
+/// A fetch in progress. Its error is a clause to end an error message with.
 pub type Fetching = Pin<Box<dyn Future<Output = Result<(), String>>>>;
 
-/// Fetches what a key stands for, unless it is there, and renders anew when it is.
+/// Runs `fetch` unless the resource for `key` is already loaded, and re-renders when it completes.
 #[hook]
 pub fn use_fetching<K: Clone + PartialEq + 'static>(
     key: K,
@@ -68,7 +68,7 @@ pub fn use_fetching<K: Clone + PartialEq + 'static>(
     fetch: impl FnOnce() -> Fetching + 'static,
 ) -> Loading {
     let attempt = use_state(|| 0_u32);
-    // Of what, and why.
+    // The key that failed, and the error.
     let failure = use_state(|| None::<(K, Rc<str>)>);
     let why = failure.as_ref().filter(|(of, _)| *of == key).map(|(_, why)| why.clone());
     {
@@ -81,7 +81,7 @@ pub fn use_fetching<K: Clone + PartialEq + 'static>(
                     if fetched.is_err() && is_replaced().await {
                         return browser::reload();
                     }
-                    // Setting the state renders anew, which is all that success needs.
+                    // Setting the state triggers a re-render, which is all that success needs.
                     failure.set(fetched.err().map(|why| (key, Rc::from(why))));
                 });
             }
@@ -91,19 +91,19 @@ pub fn use_fetching<K: Clone + PartialEq + 'static>(
     Loading { failure: why, retry }
 }
 
-// --- Texts
+// --- Text bundles
 
-/// Texts that are on their way.
+/// In-flight requests for text bundles and a story.
 pub struct Asked {
     packs: Vec<(Pack, JsFuture)>,
     story: Option<(&'static str, JsFuture)>,
 }
 
 impl Asked {
-    /// Asks for these texts and the story of that lab side by side, as far as they are not there.
+    /// Starts parallel requests for the bundles and the lab's story, skipping what is already loaded.
     ///
     /// # Errors
-    /// Why they cannot be asked for, as the end of a sentence.
+    /// Returns the reason as a clause to end an error message with.
     pub fn new(packs: Vec<Pack>, lab: Option<&'static str>) -> Result<Asked, String> {
         let missing = packs.into_iter().filter(|pack| pack.texts().is_none());
         let packs = missing.map(|pack| ask(&format!("{}.bin", pack.name())).map(|answer| (pack, answer)));
@@ -112,10 +112,10 @@ impl Asked {
         Ok(Asked { packs: packs.collect::<Result<_, _>>()?, story: story.transpose()? })
     }
 
-    /// Waits for them, and keeps what has come.
+    /// Awaits the responses and registers their contents.
     ///
     /// # Errors
-    /// What went wrong first, as the end of a sentence.
+    /// Returns the first failure as a clause to end an error message with.
     pub async fn take_in(self) -> Result<(), String> {
         if let Some((lab, answer)) = self.story {
             content::take_story(lab, lines(read(answer).await?)?.leak());
@@ -129,26 +129,26 @@ impl Asked {
     }
 }
 
-/// Asks for a file of the words.
+/// Requests a file from the content folder named by `data-words`.
 fn ask(name: &str) -> Result<JsFuture, String> {
     let folder = browser::named_address("data-words").ok_or("the page does not say where they are")?.href();
     let window = web_sys::window().ok_or("there is no window")?;
     Ok(window.fetch_with_str(&format!("{folder}{name}")).into())
 }
 
-/// The looks of living pictures, which several labs have in common.
+/// The name of the live mode style sheet, which several labs share.
 pub const LIVING_LOOKS: &str = "living";
 
-/// The looks of the page on which readers write what a server does.
+/// The name of the protocol editor's style sheet.
 pub const WRITING_LOOKS: &str = "write";
 
-/// The file with the looks of a lab's pictures.
+/// Returns the file name of a lab's style sheet.
 pub fn looks_file(lab: &str) -> String {
     format!("looks-{lab}.css")
 }
 
-/// Asks for the looks of a lab's pictures, unless the page has them. They are there when this ends, or don't come: the
-/// page can be used without.
+/// Loads a lab's style sheet unless the page has it. The future also resolves on failure, since the page is usable
+/// without it.
 pub fn looks(lab: &str) -> Option<JsFuture> {
     let file = looks_file(lab);
     let document = web_sys::window()?.document()?;
@@ -168,7 +168,8 @@ pub fn looks(lab: &str) -> Option<JsFuture> {
     Some(ended.into())
 }
 
-/// Fetches what a lab asks its visitors, which its page does not wait for, and renders anew; what is said meanwhile.
+/// Fetches a lab's exercises without blocking the page, and re-renders when they arrive. Returns the loading or error
+/// text.
 #[hook]
 pub fn use_lessons(lab: &'static str) -> AttrValue {
     let status = use_state(|| AttrValue::from("Fetching the questions …"));
@@ -196,16 +197,16 @@ async fn fetch_lessons(lab: &'static str) -> Result<(), String> {
     Ok(())
 }
 
-/// The text at an address of this site.
+/// Fetches a text file from this site.
 ///
 /// # Errors
-/// Why it did not come, as the end of a sentence.
+/// Returns the reason as a clause to end an error message with.
 pub async fn text_at(address: &str) -> Result<String, String> {
     let window = web_sys::window().ok_or("there is no window")?;
     lines(read(window.fetch_with_str(address).into()).await?)
 }
 
-/// The file with a lab's story.
+/// Returns the file name of a lab's story.
 pub fn story_file(lab: &str) -> String {
     format!("story-{lab}.txt")
 }
@@ -225,13 +226,13 @@ async fn read(answer: JsFuture) -> Result<Vec<u8>, String> {
     if bytes.starts_with(&GZIP) { unpacked(&bytes).await.ok_or("it is damaged".to_owned()) } else { Ok(bytes) }
 }
 
-/// How files begin that the build has compressed: many hosts compress none of a type that they don't know.
+/// The gzip magic number. The build compresses files itself, because many hosts do not compress unknown file types.
 const GZIP: [u8; 2] = [0x1f, 0x8b];
 
-/// What was compressed into these bytes; none if they are damaged.
+/// Decompresses gzip data with `DecompressionStream`. Returns `None` if it is corrupt.
 async fn unpacked(bytes: &[u8]) -> Option<Vec<u8>> {
     let packed = Response::new_with_opt_js_u8_array(Some(&js_sys::Uint8Array::from(bytes))).ok()?.body()?;
-    // web-sys does not have it among what is stable.
+    // `DecompressionStream` is not in the stable web-sys API.
     let unpacker = Reflect::get(&js_sys::global(), &"DecompressionStream".into()).ok()?.dyn_into::<Function>().ok()?;
     let unpacker = Reflect::construct(&unpacker, &Array::of1(&"gzip".into())).ok()?;
     let unpacked = packed.pipe_through(unpacker.unchecked_ref::<ReadableWritablePair>());
@@ -240,20 +241,20 @@ async fn unpacked(bytes: &[u8]) -> Option<Vec<u8>> {
     Some(js_sys::Uint8Array::new(&buffer).to_vec())
 }
 
-// --- A newer release
+// --- Detecting a new release
 
-/// Whether the host has another release by now than the one that this page runs.
+/// Returns whether the host now serves a different release from the one that is running.
 async fn is_replaced() -> bool {
     let Some(own) = browser::root_attribute("data-release") else { return false };
     let Some(page) = fetch_page().await else { return false };
     page.contains("data-release=") && !page.contains(&format!("data-release=\"{own}\""))
 }
 
-/// The HTML of this page as the host has it now; none where it does not say.
+/// Fetches this page's current HTML from the host.
 async fn fetch_page() -> Option<String> {
     let window = web_sys::window()?;
     let options = RequestInit::new();
-    // Past the browser's own store, and into it: the page is loaded from there next.
+    // Bypass the HTTP cache and update it, since the reload will read from it.
     options.set_cache(RequestCache::Reload);
     let answer = window.fetch_with_str_and_init(&window.location().href().ok()?, &options);
     let response: Response = JsFuture::from(answer).await.ok()?.unchecked_into();

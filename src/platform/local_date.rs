@@ -1,49 +1,48 @@
-//! Days as a student counts them, from a moment and what the clock on the wall was ahead of UTC.
+//! Local calendar days for spaced repetition, computed from a timestamp and a UTC offset.
 //!
-//! Time zones and summer time need no table: each review says how far ahead the clock was. A day of a change has 23 or
-//! 25 hours, and somebody who flies west may live the same day twice; the memory counts no day backwards.
+//! No time zone database is needed, because each review records its own offset. A daylight saving change gives a day of
+//! 23 or 25 hours, and flying west can repeat a day. Day differences are never negative.
 
 use std::fmt;
 
 const MINUTE_MS: i64 = 60_000;
-/// A day in milliseconds.
 pub const DAY_MS: i64 = 24 * 60 * MINUTE_MS;
-/// When a day starts, so that studying past midnight belongs to the evening.
+/// A study day starts at 04:00, so that studying past midnight counts towards the evening before.
 const START_MS: i64 = 4 * 60 * MINUTE_MS;
-/// The browser's last moment; what is above was not measured.
+/// The largest timestamp of a JavaScript `Date`. Anything above it is corrupt.
 const AT_MAX: u64 = 8_640_000_000_000_000;
 
-/// A moment where the student is.
+/// A timestamp with the local UTC offset.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Moment {
-    /// Milliseconds since 1970.
+    /// Unix time in milliseconds.
     pub at: u64,
-    /// What the clock on the wall is ahead of UTC, in minutes.
+    /// The offset from UTC in minutes, positive to the east.
     pub zone_min: i16,
 }
 
-/// A day of the student, counted from 1 January 1970.
+/// A local study day, counted from 1 January 1970.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Day(pub i64);
 
-/// A day by its name.
+/// A Gregorian calendar date.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Date {
     pub year: i64,
-    /// From 1.
+    /// 1 to 12.
     pub month: usize,
-    /// From 1.
+    /// 1 to 31.
     pub day: i64,
 }
 
 impl Moment {
-    /// The student's day.
+    /// Returns the local study day.
     pub fn day(self) -> Day {
         let wall = self.at.min(AT_MAX) as i64 + i64::from(self.zone_min) * MINUTE_MS;
         Day((wall - START_MS).div_euclid(DAY_MS))
     }
 
-    /// The same time on the next day.
+    /// Returns the time 24 hours later.
     #[must_use]
     pub fn tomorrow(self) -> Moment {
         Moment { at: self.at.saturating_add(DAY_MS as u64), ..self }
@@ -51,7 +50,7 @@ impl Moment {
 }
 
 impl Day {
-    /// Reads a date of the form that days are written in, by the same calendar.
+    /// Parses a `YYYY-MM-DD` date.
     pub fn parse(text: &str) -> Option<Day> {
         let mut numbers = text.splitn(3, '-').map(|part| part.parse::<i16>().ok());
         let [year, month, day] = [(); 3].map(|()| numbers.next().flatten().map(i64::from));
@@ -60,28 +59,28 @@ impl Day {
         let (era, year_of_era) = (year.div_euclid(400), year.rem_euclid(400));
         let day_of_year = (153 * from_march + 2) / 5 + day - 1;
         let day_of_era = 365 * year_of_era + year_of_era / 4 - year_of_era / 100 + day_of_year;
-        // What is no date, such as 30 February, is written otherwise.
+        // Invalid dates, such as 30 February, do not round-trip.
         Some(Day(era * 146_097 + day_of_era - 719_468)).filter(|day| day.to_string() == text)
     }
 
-    /// A later day.
+    /// Adds a number of days.
     pub fn plus(self, days: u32) -> Day {
         Day(self.0 + i64::from(days))
     }
 
-    /// The days from an earlier one; 0 from a later one.
+    /// Returns the number of days since `earlier`, or 0 if that is in fact later.
     pub fn since(self, earlier: Day) -> u32 {
         u32::try_from(self.0 - earlier.0).unwrap_or_default()
     }
 
-    /// Its place in the week: 0 is Monday.
+    /// Returns the day of the week, where 0 is Monday.
     pub fn weekday(self) -> usize {
         // 1 January 1970 was a Thursday.
         (self.0 + 3).rem_euclid(7) as usize
     }
 
-    /// Its date by the Gregorian calendar, counted in years that begin in March, so that the leap day is the last
-    /// (Hinnant, "chrono-compatible low-level date algorithms").
+    /// Converts to a Gregorian date. Uses years that start in March, so that the leap day comes last (Hinnant,
+    /// "chrono-compatible low-level date algorithms").
     pub fn date(self) -> Date {
         let z = self.0 + 719_468;
         let (era, day_of_era) = (z.div_euclid(146_097), z.rem_euclid(146_097));
@@ -97,7 +96,7 @@ impl Day {
     }
 }
 
-/// As `<input type="date">` has it: `2027-02-01`.
+/// Formats as `<input type="date">` does: `2027-02-01`.
 impl fmt::Display for Day {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Date { year, month, day } = self.date();
@@ -109,7 +108,7 @@ impl fmt::Display for Day {
 mod tests {
     use super::*;
 
-    /// Milliseconds of 21 November 2026, a Saturday, at an hour and minute of UTC.
+    /// Returns the timestamp of a UTC time on Saturday, 21 November 2026.
     fn at(hour: i64, minute: i64) -> u64 {
         (20_778 * DAY_MS + (hour * 60 + minute) * MINUTE_MS) as u64
     }
@@ -132,7 +131,7 @@ mod tests {
 
     #[test]
     fn a_day_of_a_clock_change_is_one_day() {
-        // Berlin left summer time on 25 October 2026 at 01:00 UTC; each moment has the zone of its own.
+        // Berlin left summer time on 25 October 2026 at 01:00 UTC. Each timestamp has its own offset.
         let sunday = 20_751 * DAY_MS;
         let day = |hours: i64, zone_min| Moment { at: (sunday + hours * 60 * MINUTE_MS) as u64, zone_min }.day();
         let saturday_evening = day(-4, 120); // 22:00

@@ -1,4 +1,4 @@
-//! Where the visitor is, and how to get elsewhere: shared with every component through a context.
+//! The navigation context (current location and navigation callbacks) and the [`Link`] component.
 
 use yew::prelude::*;
 
@@ -6,64 +6,64 @@ use crate::platform::browser;
 use crate::platform::embed;
 use crate::platform::route::Route;
 
-/// Where the site's root lies, seen from the page.
+/// The base URL of the site, as seen from the page.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Root {
-    /// A prerendered page does not know its host: `./`, `../`, `../../`.
+    /// For prerendered pages, which do not know their host: `./`, `../`, `../../`.
     Relative(&'static str),
-    /// In a browser: the path of the folder that holds the site, such as `/a/b/`.
+    /// In the browser: the path of the site's folder, such as `/a/b/`.
     Absolute(String),
 }
 
-/// A page and its query.
+/// A route and its query string.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Location {
     pub route: Route,
-    /// The page's own: without the question mark, and without what a host asks of the frame.
+    /// The page's query, without the question mark or embed options.
     pub query: String,
 }
 
-/// How the visitor came to the current page: decides where the page is scrolled to and where the focus goes.
+/// The kind of navigation that led to the current page. It determines the scroll position and the focus.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Arrival {
-    /// The page was loaded, or changed under the visitor's hands: nothing moves.
+    /// The initial load, or an in-page change. Scroll position and focus stay.
     Here,
-    /// A link was followed: the page is read from its start.
+    /// A link was followed. Scrolls to the top.
     Link,
-    /// Back or forward: the page is as it was left.
+    /// Back or forward. Restores the scroll position.
     History,
 }
 
-/// The visitor's place and the ways out of it.
+/// The router's context: the current location and the navigation callbacks.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Site {
     pub root: Root,
     pub location: Location,
     pub arrival: Arrival,
-    /// How many moves led here; the changes of [`Site::write_query`] are none.
+    /// Counts navigations. [`Site::replace_query`] does not increment it.
     pub n_moves: u32,
-    /// Goes to a page, adding to the history.
+    /// Navigates to a page and pushes a history entry.
     pub go: Callback<Location>,
-    /// Goes to another state of the same page, adding to the history; neither scrolls nor moves the focus.
+    /// Navigates within the page and pushes a history entry, without scrolling or moving the focus.
     pub go_here: Callback<Location>,
-    /// Changes the query of the current history entry and nothing on screen.
+    /// Replaces the query of the current history entry without navigating.
     pub write_query: Callback<String>,
 }
 
 impl Site {
-    /// The address of a page, for `href`.
+    /// Returns a page's URL, for an `href`.
     pub fn href(&self, route: &Route, query: &str) -> String {
         self.root.address(route, query)
     }
 }
 
 impl Root {
-    /// Whether the whole site is one file, which shows no frames.
+    /// Returns whether this is the single-file build, which cannot show iframes.
     pub fn is_one_file(&self) -> bool {
         *self == Root::Absolute(browser::FRAGMENT.to_owned())
     }
 
-    /// The address of a page, seen from here.
+    /// Returns a page's URL under this base.
     pub fn address(&self, route: &Route, query: &str) -> String {
         let root = match self {
             Root::Relative(root) => root,
@@ -75,7 +75,7 @@ impl Root {
     }
 }
 
-/// The site, from its context.
+/// Returns the navigation context.
 #[hook]
 pub fn use_site() -> Site {
     use_context::<Site>().expect("every page stands inside the app, which provides the site")
@@ -84,18 +84,18 @@ pub fn use_site() -> Site {
 #[derive(Properties, PartialEq)]
 pub struct LinkProps {
     pub to: Route,
-    /// The query, encoded, without the question mark.
+    /// The encoded query, without the question mark.
     #[prop_or_default]
     pub query: AttrValue,
     #[prop_or_default]
     pub class: &'static str,
-    /// Whether to mark the link as the current page where it is.
+    /// Whether to set `aria-current` when the link's target is the current page.
     #[prop_or_default]
     pub is_nav: bool,
     pub children: Html,
 }
 
-/// A link to another page of the site: a plain link without wasm, a change of page without a reload with it.
+/// An internal link. It is a plain anchor before the app mounts, and navigates client-side afterwards.
 #[component]
 pub fn Link(props: &LinkProps) -> Html {
     let site = use_site();
@@ -116,14 +116,14 @@ pub fn Link(props: &LinkProps) -> Html {
     }
 }
 
-/// Splits an address into the page and the query.
+/// Parses a URL's path and query into a [`Location`].
 pub fn locate(root: &str, path: &str, query: &str) -> Location {
     let below = path.strip_prefix(root).unwrap_or(path);
     let (query, _) = embed::split(query.strip_prefix('?').unwrap_or(query));
     Location { route: Route::parse(below), query }
 }
 
-/// The visitor's place, from the browser's address.
+/// Returns the location in the browser's URL.
 pub fn current_location(root: &Root) -> Option<Location> {
     let (path, query) = browser::address()?;
     match root {

@@ -1,29 +1,28 @@
-//! What a copied link promises of its run, and what a page says that cannot keep it.
+//! Permalink fingerprints: detects when a shared URL no longer reproduces the run that its author saw.
 //!
 //! ```text
-//! trace=1.9pf9z79        version 1 of the model; the fingerprint of the run was 9pf9z79
-//! trace=9pf9z79          the same, from before links named the version
+//! trace=1.9pf9z79        model version 1, trace fingerprint 9pf9z79
+//! trace=9pf9z79          the same, in the older format without a version
 //! ```
 //!
-//! Version and fingerprint are one value: an edit that drops the one drops the other, and no lab loses the name of a
-//! setting. A link is never refused for its version; it opens with a note of what differs.
+//! Version and fingerprint share one value, so that an edit drops both together and no second query key is reserved. A
+//! URL is never rejected for its version. It opens with a warning that says what differs.
 
 use faultline_model::{CHANGES, VERSION};
 
 use crate::platform::query::shortened;
 
-/// The model that gave the links their fingerprints before they named it.
+/// The model version of fingerprints without a version prefix.
 const FIRST: u32 = 1;
 
 pub const OTHER_RUN: &str = "This link showed another run";
 
-/// The value of `trace` for a run of this model with a fingerprint.
+/// Returns the value of `trace=`: the fingerprint prefixed with the model version.
 pub fn signed(fingerprint: &str) -> String {
     format!("{VERSION}.{fingerprint}")
 }
 
-/// What a visitor is to know of a link whose `trace` is `then`, where its run has the fingerprint `now`: a title and
-/// the sentences; nothing if all is as it was.
+/// Returns a warning's title and text if the URL's `trace=` value `expected` does not match the fingerprint `actual`.
 pub fn difference(then: &str, now: &str) -> Option<(&'static str, String)> {
     difference_of(then, now, VERSION, CHANGES)
 }
@@ -43,7 +42,7 @@ fn difference_of(then: &str, now: &str, here: u32, changes: &[(u32, &str)]) -> O
     Some((OTHER_RUN, format!("{text} Its fingerprint was {}, and here it is {now}.", shortened(then))))
 }
 
-/// The version and the fingerprint that a link names.
+/// Splits a `trace=` value into version and fingerprint.
 fn read(trace: &str) -> (u32, &str) {
     let signed = trace.split_once('.').and_then(|(version, then)| Some((version.parse().ok()?, then)));
     signed.unwrap_or((FIRST, trace))

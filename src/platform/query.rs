@@ -1,33 +1,34 @@
-//! The link is the state: a lab's configuration as readable query parameters, both ways.
+//! Query string parsing and serialisation. The URL holds a lab's whole configuration as readable parameters.
 //!
 //! ```text
 //! ?d=lb+99.99%25+%3E+2+of+3+app+99.9%25&seed=7
 //! ```
 //!
-//! Reading never fails: whatever is unknown, twice or out of range becomes a [`Note`] that names it and says what was
-//! used instead. Only what a query must encode is encoded, so that links stay readable.
+//! Parsing never fails. An unknown, duplicate or out-of-range parameter produces a [`QueryWarning`] that names it and
+//! the fallback. Percent-encoding is minimal, to keep URLs readable.
 
 use std::fmt;
 
 use percent_encoding::{AsciiSet, CONTROLS, percent_decode_str, utf8_percent_encode};
 
-/// The longest query that is read, in bytes; far above every real one.
+/// The maximum query length in bytes, far above any real query.
 pub const QUERY_MAX: usize = 16_384;
 
-/// What browsers encode in a query, and what has a meaning of its own there. A space is not: it is written as `+`.
+/// The characters to percent-encode: those that browsers encode in a query, and the delimiters. A space is written as
+/// `+` instead.
 const ENCODED: &AsciiSet =
     &CONTROLS.add(b'"').add(b'#').add(b'<').add(b'>').add(b'%').add(b'&').add(b'+').add(b'\'').add(b'`');
 
-/// What others add to links to see who follows them, here by how the names begin.
+/// Prefixes of tracking parameters, which are silently ignored.
 const TRACKING: [&str; 12] =
     ["utm_", "mtm_", "pk_", "mc_", "_hs", "fbclid", "gclid", "gbraid", "wbraid", "msclkid", "twclid", "igsh"];
 
-/// Something in a link that could not be used as it stands.
+/// A warning about an invalid query parameter.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Note {
     /// The parameter's name.
     pub key: String,
-    /// What was wrong and what was used instead.
+    /// The problem and the fallback that was used.
     pub message: String,
 }
 
@@ -37,16 +38,16 @@ impl fmt::Display for Note {
     }
 }
 
-/// Writes pairs as a query, without the question mark; pairs keep their order.
+/// Serialises pairs as a query string, in order and without the question mark.
 pub fn write(pairs: &[(&str, String)]) -> String {
     let encode = |text: &str| utf8_percent_encode(text, ENCODED).to_string().replace(' ', "+");
     let pairs = pairs.iter().map(|(key, value)| format!("{}={}", encode(key), encode(value)));
     pairs.collect::<Vec<_>>().join("&")
 }
 
-/// Turns a query written by hand in an author's file (`d=a 99% | b 99%&seed=7`) into one for a link.
+/// Encodes a hand-written query from a content file, such as `d=a 99% | b 99%&seed=7`.
 ///
-/// There a percent sign and a plus stand for themselves; only `&` separates.
+/// In the input, `%` and `+` are literal and only `&` separates parameters.
 pub fn from_readable(query: &str) -> String {
     let pairs: Vec<_> = query
         .split('&')
@@ -57,7 +58,7 @@ pub fn from_readable(query: &str) -> String {
     write(&pairs)
 }
 
-/// The parameters of a query, taken one by one; what is left over at the end is unknown.
+/// Parsed query parameters. Callers take them out one by one, and any left at the end are reported as unknown.
 #[derive(Debug, Default)]
 pub struct Fields {
     pairs: Vec<(String, String)>,
@@ -65,7 +66,7 @@ pub struct Fields {
 }
 
 impl Fields {
-    /// Reads a query, with or without its question mark.
+    /// Parses a query, with or without its question mark.
     pub fn parse(query: &str) -> Fields {
         let mut fields = Fields::default();
         let query = query.strip_prefix('?').unwrap_or(query);
@@ -88,8 +89,8 @@ impl Fields {
         fields
     }
 
-    /// Takes a parameter out. `parse` gives its value, or says what is wrong and what would be right; then, and where
-    /// the parameter is absent, `default` is used.
+    /// Removes and parses a parameter. Returns `default` if it is absent, or if `parse` fails, in which case the error
+    /// becomes a warning.
     pub fn take<T>(&mut self, key: &str, default: T, parse: impl FnOnce(&str) -> Result<T, String>) -> T
     where
         T: fmt::Display,
@@ -101,7 +102,7 @@ impl Fields {
         })
     }
 
-    /// Gives a parameter another name, if its value is of that kind and no other parameter has the name.
+    /// Renames a parameter, if its value passes `matches_value` and the new name is not already present.
     pub fn rename(&mut self, from: &str, to: &str, is_meant: fn(&str) -> bool) {
         if self.pairs.iter().any(|(key, _)| key == to) {
             return;
@@ -111,19 +112,19 @@ impl Fields {
         }
     }
 
-    /// Takes a parameter out as it stands.
+    /// Removes a parameter and returns its decoded value.
     pub fn take_text(&mut self, key: &str) -> Option<String> {
         let at = self.pairs.iter().position(|(known, _)| known == key)?;
         Some(self.pairs.remove(at).1)
     }
 
-    /// Takes out those of some parameters that are there, as they stand and in their order.
+    /// Removes the parameters with these keys and returns them in query order.
     pub fn take_all(&mut self, keys: &[&str]) -> Vec<(String, String)> {
         self.pairs.extract_if(.., |(key, _)| keys.contains(&key.as_str())).collect()
     }
 
-    /// Takes a parameter out that names one of something. `find` knows them; `unknown` says that there is none such,
-    /// and what is shown instead.
+    /// Removes a parameter and looks its value up with `find`. If that fails, `unknown` builds the warning, which
+    /// should name the fallback.
     pub fn take_known<T>(
         &mut self,
         key: &str,
@@ -138,7 +139,7 @@ impl Fields {
         found
     }
 
-    /// Notes that a parameter could not be used as it stands.
+    /// Records a warning about a parameter.
     pub fn note(&mut self, key: &str, message: impl Into<String>) {
         self.notes.push(Note { key: key.to_owned(), message: message.into() });
     }
@@ -147,7 +148,7 @@ impl Fields {
         self.note(key, format!("{message}; used {used} instead"));
     }
 
-    /// All notes; what nobody has taken is unknown. `known` is said as the fix.
+    /// Returns all warnings, adding one for each leftover parameter that lists the `known` keys.
     pub fn finish(mut self, known: &[&str]) -> Vec<Note> {
         for (key, _) in std::mem::take(&mut self.pairs) {
             let message = format!("this page has no such setting and ignored it; it knows {}", known.join(", "));
@@ -161,7 +162,7 @@ fn decode(text: &str) -> String {
     percent_decode_str(&text.replace('+', " ")).decode_utf8_lossy().into_owned()
 }
 
-/// A text from outside, short enough to be shown.
+/// Truncates untrusted text for display.
 pub fn shortened(text: &str) -> String {
     const SHOWN_MAX: usize = 60;
     if text.chars().count() <= SHOWN_MAX {

@@ -1,4 +1,4 @@
-//! Values as links and fields hold them: how each is read, and what to say where it cannot be.
+//! Parsers for the values in query strings and form fields, with user-facing error messages.
 
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::latency::Latency;
@@ -7,13 +7,13 @@ use faultline_model::tick::{Tick, parse_duration};
 
 use crate::platform::query::{Fields, shortened};
 
-/// The greatest seed that a link carries: one that every language's numbers hold.
+/// The largest seed allowed in a URL: 2^53 − 1, which every language's numbers can represent exactly.
 pub const SEED_MAX: u64 = u64::MAX >> 11;
 
-/// Reads a percentage from 0 to 100, with or without its sign.
+/// Parses a percentage from 0 to 100, with or without `%`.
 ///
 /// # Errors
-/// What was expected.
+/// Describes the expected input.
 pub fn parse_percent(text: &str) -> Result<Decimal, String> {
     let figures = text.trim().trim_end_matches('%').trim_end().replace(',', ".");
     let number: Decimal = figures.parse().map_err(|error| format!("{error}"))?;
@@ -23,28 +23,28 @@ pub fn parse_percent(text: &str) -> Result<Decimal, String> {
     }
 }
 
-/// Reads a seed.
+/// Parses a seed.
 ///
 /// # Errors
-/// What was expected.
+/// Describes the expected input.
 pub fn parse_seed(text: &str) -> Result<u64, String> {
     let seed = text.trim().parse().ok().filter(|seed| *seed <= SEED_MAX);
     seed.ok_or_else(|| format!("expected a whole number such as 7, not `{}`", shortened(text)))
 }
 
-/// Reads a whole number between two limits.
+/// Parses a small integer in `min..=max`.
 ///
 /// # Errors
-/// What was expected.
+/// Describes the expected input.
 pub fn parse_count(text: &str, min: u8, max: u8) -> Result<u8, String> {
     let count = text.trim().parse().ok().filter(|count| (min..=max).contains(count));
     count.ok_or_else(|| format!("expected a number from {min} to {max}, not `{}`", shortened(text)))
 }
 
-/// Reads a whole number between two limits that may be large: `20000`, `20,000`, `20.000`, `20k`, `1.5M`.
+/// Parses an integer in `min..=max`, allowing separators and suffixes: `20000`, `20,000`, `20.000`, `20k`, `1.5M`.
 ///
 /// # Errors
-/// What was expected.
+/// Describes the expected input.
 pub fn parse_whole(text: &str, min: u32, max: u32) -> Result<u32, String> {
     whole(text)
         .filter(|number| (min..=max).contains(number))
@@ -60,7 +60,8 @@ fn whole(text: &str) -> Option<u32> {
     let mut parts = figures.split([',', '.']);
     let mut digits = parts.next().filter(|first| !first.is_empty())?.to_owned();
     while let Some(part) = parts.next() {
-        // Three digits are thousands; fewer are decimals, which only a unit makes whole.
+        // Three digits are a thousands group. Any other count is a fraction, which needs a suffix to make it an
+        // integer.
         if part.len() != 3 {
             n_zeros = n_zeros.checked_sub(part.len()).filter(|_| !part.is_empty() && parts.next().is_none())?;
         }
@@ -69,25 +70,25 @@ fn whole(text: &str) -> Option<u32> {
     (digits + &"0".repeat(n_zeros)).parse().ok()
 }
 
-/// Reads how long messages take.
+/// Parses a latency distribution.
 ///
 /// # Errors
-/// What was expected.
+/// Describes the expected input.
 pub fn parse_latency(text: &str) -> Result<Latency, String> {
     text.parse().map_err(|error| format!("{error}"))
 }
 
-/// Reads a duration between two limits.
+/// Parses a duration in `min..=max`.
 ///
 /// # Errors
-/// What was expected.
+/// Describes the expected input.
 pub fn parse_span(text: &str, min: Tick, max: Tick) -> Result<Tick, String> {
-    // A comma before three digits may stand between thousands: that is asked back.
+    // A comma before three digits may be a thousands separator. That is ambiguous, so it is rejected.
     let is_decimal = text
         .split_once(',')
         .is_some_and(|(_, after)| after.find(|c: char| !c.is_ascii_digit()).is_some_and(|n_digits| n_digits != 3));
     let mut typed = if is_decimal { text.replace(',', ".") } else { text.to_owned() };
-    // The steps of a run count milliseconds, so a number alone is one of them here too.
+    // A bare number means milliseconds, as it does in scenario steps.
     if typed.trim().ends_with(|c: char| c.is_ascii_digit()) {
         typed = format!("{} ms", typed.trim());
     }
@@ -100,13 +101,13 @@ pub fn parse_span(text: &str, min: Tick, max: Tick) -> Result<Tick, String> {
     }
 }
 
-/// How often replicas may compare themselves.
+/// The allowed range of the anti-entropy interval.
 pub const SYNC: (Tick, Tick) = (Tick(5_000), Tick(10_000_000));
 
-/// Reads how often replicas compare themselves, or `off` for never.
+/// Parses the anti-entropy interval, or `off`.
 ///
 /// # Errors
-/// What was expected.
+/// Describes the expected input.
 pub fn parse_sync(text: &str) -> Result<Option<Tick>, String> {
     match text.trim() {
         "off" => Ok(None),
@@ -114,25 +115,25 @@ pub fn parse_sync(text: &str) -> Result<Option<Tick>, String> {
     }
 }
 
-/// How often replicas compare themselves, as it is typed.
+/// Formats the anti-entropy interval.
 pub fn show_sync(sync: &Option<Tick>) -> String {
     sync.map_or_else(|| "off".to_owned(), Tick::compact)
 }
 
-/// Reads a text of our own, which is in the notation. Not by `expect`: that would print any error that the model knows,
-/// and bring the printing of all of them into the program.
+/// Parses a built-in literal that is known to be valid. Avoids `expect`, which would link the formatting code for all
+/// of the model's errors into the wasm bundle.
 pub fn ours<T: std::str::FromStr>(text: &str) -> T {
     let Ok(value) = text.parse() else { unreachable!("a text of ours is in the notation") };
     value
 }
 
-/// A few words of a link, each with what it stands for.
+/// The options of an enumerated setting, as URL name and value.
 pub type Choices<T> = &'static [(&'static str, T)];
 
-/// Reads one of a few words.
+/// Parses one of `choices` by name.
 ///
 /// # Errors
-/// What was expected.
+/// Lists the valid names.
 pub fn parse_choice<T: Copy>(text: &str, choices: Choices<T>) -> Result<T, String> {
     let found = choices.iter().find(|(word, _)| *word == text);
     found.map(|(_, choice)| *choice).ok_or_else(|| {
@@ -141,7 +142,7 @@ pub fn parse_choice<T: Copy>(text: &str, choices: Choices<T>) -> Result<T, Strin
     })
 }
 
-/// Takes one of a few words out of a link's fields: what it stands for.
+/// Removes an enumerated parameter and parses it, falling back to `default` with a warning.
 pub fn take_choice<T: Copy + PartialEq>(fields: &mut Fields, key: &str, default: T, choices: Choices<T>) -> T {
     let Some(text) = fields.take_text(key) else { return default };
     parse_choice(&text, choices).unwrap_or_else(|why| {
@@ -150,29 +151,29 @@ pub fn take_choice<T: Copy + PartialEq>(fields: &mut Fields, key: &str, default:
     })
 }
 
-/// The word of a choice.
+/// Returns a choice's URL name.
 pub fn choice_word<T: PartialEq>(value: T, choices: Choices<T>) -> &'static str {
     choices.iter().find(|(_, choice)| *choice == value).map_or("", |(word, _)| word)
 }
 
-/// A bad step and its fix.
+/// Formats an invalid step's error message.
 pub fn said_of(bad: &BadStep) -> String {
     format!("step {}, `{}`: {}", bad.line, shortened(&bad.text), bad.error)
 }
 
-/// The pair of the steps for a link, unless they are the default.
+/// Serialises steps for a URL, or returns `None` if they equal the default.
 pub fn steps_pair(steps: &[Step], default: &str) -> Option<String> {
     let text = write_steps(steps);
     (text != write_steps(&parse_steps(default).0)).then_some(text)
 }
 
-/// A percentage as millionths, for chances that are drawn.
+/// Converts a percentage to a probability in parts per million.
 pub fn millionths(percent: Decimal) -> u32 {
     let ppm = u128::from(percent.digits()) * 10_000 / percent.unit();
     u32::try_from(ppm).unwrap_or(1_000_000).min(1_000_000)
 }
 
-/// How many clients the steps need, and at least so many.
+/// Returns the number of clients that the steps refer to, but at least `at_least`.
 pub fn n_clients(steps: &[Step], at_least: u8) -> u8 {
     use faultline_model::ids::{CLIENTS_MAX, Endpoint};
     use faultline_model::scenario::{Action, Links, Wait};

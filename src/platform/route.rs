@@ -1,15 +1,15 @@
-//! The pages and their paths.
+//! The routes and their URL paths.
 //!
-//! Every page has a real path with its own HTML file, so that a deep link works on any static host and from any folder:
-//! paths are relative to the site's root and end in a slash.
+//! Every route has its own HTML file, so that deep links work on any static host and under any base path. Paths are
+//! relative to the site root and end in a slash.
 
 use crate::content::{self, Lab, Topic};
 use crate::platform::query;
 
-/// What `faultline play` gives to [`Route::Play`]: a key in its link, and the name of the file beside the page.
+/// The query key and the file name through which `faultline play` passes a run to [`Route::Play`].
 pub const GIVEN_RUN: [&str; 2] = ["given", "given.run"];
 
-/// A page.
+/// A page of the site.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Route {
     Home,
@@ -20,39 +20,39 @@ pub enum Route {
     /// The cards of all topics.
     Cards,
     TopicCards(&'static Topic),
-    /// The questions asked most in interviews, with what to say aloud.
+    /// The most common interview questions, with model answers.
     Tonight,
     Glossary,
-    /// What the notes say and what holds, of all topics.
+    /// Common myths and their corrections, for all topics.
     Doubts,
     Search,
     Progress,
-    /// Cards against the clock, the same for everybody with the link.
+    /// A timed exam, identical for everyone with the same URL.
     Exam,
-    /// Numeric questions without end.
+    /// Endless numeric practice questions.
     Practice,
-    /// What a service stands, from numbers of the reader's own.
+    /// The capacity calculator for the user's own service.
     Service,
-    /// Decks of the reader's own.
+    /// The user's own decks.
     Deck,
-    /// Servers that do what the reader writes.
+    /// The editor in which users script a protocol.
     Write,
-    /// A run that a program of the reader's own has recorded.
+    /// The player for a run recorded by the user's own Rust code.
     Play,
-    /// The cards for other programs and for paper.
+    /// Card exports and printouts for teachers.
     Teachers,
-    /// What came of an exam in a class.
+    /// A class's exam results.
     Class,
-    /// Makes what embeds a lab or a card.
+    /// Generates the embed code for a lab or card.
     Builder,
-    /// How embeds get into pages, by worked examples.
+    /// The embedding guide, with worked examples.
     Embedding,
-    /// A path that leads nowhere, as the visitor gave it.
+    /// An unknown path, as requested.
     NotFound(String),
 }
 
 impl Route {
-    /// The path relative to the site's root: empty for the home page, otherwise ending in a slash.
+    /// Returns the path relative to the site root. It is empty for the home page, and otherwise ends in a slash.
     pub fn path(&self) -> String {
         match self {
             Route::Home => String::new(),
@@ -80,7 +80,7 @@ impl Route {
         }
     }
 
-    /// The page at a path relative to the site's root; a final slash or `index.html` does not matter.
+    /// Parses a path relative to the site root, ignoring a trailing slash or `index.html`.
     pub fn parse(path: &str) -> Route {
         let clean = path.strip_suffix("index.html").unwrap_or(path).trim_matches('/');
         let parts: Vec<&str> = clean.split('/').collect();
@@ -112,7 +112,7 @@ impl Route {
         route.unwrap_or_else(|| Route::NotFound(path.to_owned()))
     }
 
-    /// Every page that has a file, in the order of the map.
+    /// Returns every prerendered route, in course order.
     pub fn all() -> Vec<Route> {
         let mut routes = vec![
             Route::Home,
@@ -142,18 +142,18 @@ impl Route {
         routes
     }
 
-    /// The page of the lab of that id; the map if there is none.
+    /// Returns the route of the lab with this id, or the home page if there is none.
     pub fn lab(id: &str) -> Route {
         content::lab(id).map_or(Route::Home, Route::Lab)
     }
 }
 
-/// The query that leads to a doubt.
+/// Returns the query that selects a myth.
 pub fn doubt_query(id: &str) -> String {
     query::write(&[("doubt", id.to_owned())])
 }
 
-/// The query that leads to a term.
+/// Returns the query that selects a glossary term.
 pub fn term_query(id: &str) -> String {
     query::write(&[("term", id.to_owned())])
 }

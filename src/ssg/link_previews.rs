@@ -1,12 +1,11 @@
-//! What a link to a page shows where somebody pastes it: a forum, a wiki, a messenger.
+//! Link previews for forums, wikis and messengers: Open Graph tags, oEmbed documents and preview images.
 //!
-//! Three things, all written at build time. The page's head has its name, its sentence and the address of a picture
-//! (Open Graph, <https://ogp.me>). A lab's head also names a file of oEmbed (<https://oembed.com>, version 1.0), which
-//! has the HTML of a frame. And for each page there is a picture, drawn by `crates/previews` from what [`sheet`] says.
+//! All three are written at build time. Each page's head has its title, description and image URL (Open Graph,
+//! <https://ogp.me>). A lab's head also links to an oEmbed document (<https://oembed.com>, version 1.0) with the HTML
+//! of an iframe. `crates/previews` draws each page's image from [`image_spec`].
 //!
-//! Whoever unfolds a link wants whole addresses, and a folder of files does not know its host. So a build that is told
-//! where the site will stand (`--site-url`) writes them; without that the picture's address is relative, which some
-//! programs understand, and there are no files of oEmbed, which nobody could use.
+//! Consumers need absolute URLs, which a static site only knows if it is built with `--site-url`. Without that, the
+//! image URL is relative, which some consumers accept, and no oEmbed documents are written, since none could be used.
 
 use yew::prelude::*;
 
@@ -17,14 +16,14 @@ use crate::pages::embed_snippet::markup::{escaped, frame, oembed_address, title}
 use crate::platform::route::Route;
 use crate::ssg::render::render;
 
-/// The folder of the pictures.
+/// The folder of the preview images.
 pub const PICTURES: &str = "pictures/";
-/// The size of a picture in pixels; `crates/previews` draws it.
+/// The size of a preview image in pixels, as drawn by `crates/previews`.
 const SIZE: (u32, u32) = (1_200, 630);
-/// The width that a frame of oEmbed asks for, in pixels; it takes what its page has.
+/// The iframe width declared in oEmbed, in pixels. The iframe itself fills its container.
 const WIDTH: u32 = 900;
 
-/// The name of a page's picture, without the ending: `labs-quorum`.
+/// Returns the file stem of a page's preview image, such as `labs-quorum`.
 pub fn name(route: &Route) -> String {
     match route.path().trim_end_matches('/') {
         "" => "home".to_owned(),
@@ -32,7 +31,7 @@ pub fn name(route: &Route) -> String {
     }
 }
 
-/// The elements that a page's head has for others. `site` is the address of the site's root, if that is known.
+/// Returns a page's Open Graph and oEmbed tags. `site` is the absolute URL of the site root, if known.
 pub fn head(route: &Route, site: Option<&str>, has_picture: bool) -> String {
     let address = |path: &str| format!("{}{path}", site.unwrap_or("./"));
     let (title, description) = (route.title(), route.description());
@@ -68,7 +67,7 @@ pub fn head(route: &Route, site: Option<&str>, has_picture: bool) -> String {
     head
 }
 
-/// What a page's picture shows, in words.
+/// Returns the alt text of a page's preview image.
 fn alternative(route: &Route) -> String {
     match lab_of(route) {
         Some(lab) => format!("{}, and a picture from the lab “{}”", route.title(), lab.title),
@@ -76,7 +75,7 @@ fn alternative(route: &Route) -> String {
     }
 }
 
-/// A lab as oEmbed has it, for a site whose root is at an address.
+/// Returns a lab's oEmbed document, for the site at the absolute URL `site`.
 pub fn oembed(lab: &'static Lab, site: &str) -> String {
     let embedding = Embedding::of_lab(lab);
     let picture = format!("{site}{PICTURES}{}.png", name(&Route::Lab(lab)));
@@ -101,7 +100,7 @@ pub fn oembed(lab: &'static Lab, site: &str) -> String {
     format!("{{\n{}\n}}\n", [texts.as_slice(), &numbers].concat().join(",\n"))
 }
 
-/// A text as JSON has it.
+/// Encodes a JSON string literal.
 fn quoted(text: &str) -> String {
     let mut quoted = String::from("\"");
     for c in text.chars() {
@@ -114,22 +113,22 @@ fn quoted(text: &str) -> String {
     quoted + "\""
 }
 
-/// What stands on a page's picture, as `crates/previews` reads it: the title, the sentence and the lab's class a line
-/// each, then the lab's picture.
+/// Returns the input from which `crates/previews` draws a page's image: title, description and CSS classes on one line
+/// each, then the lab's SVG.
 pub fn sheet(route: &Route) -> String {
     let (class, picture) = match lab_of(route) {
         Some(lab) => (format!("page lab {} simulated", lab.id), render::<Still>(StillProps { lab: lab.id })),
         None => (String::new(), String::new()),
     };
     let title = match route {
-        // Its title is a sentence, for the tab.
+        // The home page's own title is a sentence, meant for the browser tab.
         Route::Home => "A playground for reliable distributed systems".to_owned(),
         route => route.title(),
     };
     format!("{title}\n{}\n{class}\n{picture}", route.description())
 }
 
-/// The lab whose picture stands for a page: its own, or its topic's first.
+/// Returns the lab shown in a page's preview: the page's own, or its topic's first.
 fn lab_of(route: &Route) -> Option<&'static Lab> {
     let of_topic = |topic: &Topic| topic.labs.first().and_then(|id| content::lab(id));
     match route {
@@ -144,7 +143,7 @@ struct StillProps {
     lab: &'static str,
 }
 
-/// A lab's picture as it opens.
+/// A lab's static view with default settings.
 #[component]
 fn Still(props: &StillProps) -> Html {
     let exhibit = EXHIBITS.iter().find(|exhibit| exhibit.lab.id == props.lab);

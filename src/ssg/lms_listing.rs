@@ -1,4 +1,4 @@
-//! What belongs to a topic taken alone, for the packages that learning management systems run.
+//! The course listing from which xtask builds one LMS package per topic.
 //!
 //! ```text
 //! topic   cap    CAP and consistency    What must be given up …
@@ -10,8 +10,8 @@
 //! card    eventual-which-value          marked
 //! ```
 //!
-//! A challenge of "Write it yourself" is a course, too: one step, and one card, which is known once the page says that
-//! the challenge is solved.
+//! Each protocol editor challenge is also a course, with one step and one card. The card counts as known once the page
+//! reports the challenge solved.
 //!
 //! ```text
 //! challenge   wait-for-two   Wait for two   Ana hears "saved" …
@@ -19,18 +19,18 @@
 //! card        wait-for-two   marked
 //! ```
 //!
-//! A line a thing, its values apart by tabs. The build house reads it and knows nothing else of what is taught.
-//! A step is what the student is led through; `also` are pages that the texts link to. A card is marked by the page, or
-//! by whoever answers it.
+//! Each line is a tab-separated record. This is all that xtask knows about the course content. `step` lines are the
+//! pages that the student goes through, and `also` lines are pages that the text links to. A card is either marked
+//! automatically (`marked`) or self-assessed (`told`).
 //!
-//! Left out: topics that the texts mention. Their pages are other packages.
+//! Other topics that the text mentions are not included, since they have their own packages.
 
 use faultline_script::challenges::{Challenge, LADDER};
 
 use crate::content::{self, Kind, Pack, Topic};
 use crate::platform::route::Route;
 
-/// The courses of all open topics, in teaching order, and then those of all challenges.
+/// Returns the listing for all published topics in teaching order, followed by all challenges.
 pub fn listing() -> String {
     content::open_topics().map(of_topic).chain(LADDER.iter().map(of_challenge)).collect()
 }
@@ -61,7 +61,7 @@ fn of_topic(topic: &'static Topic) -> String {
     }
     let is_there = |lab: &Route| labs_of_topic.contains(lab) || linked.contains(lab);
     let labs = content::LABS.iter().filter(|lab| is_there(&Route::Lab(lab)));
-    // What a lab asks its visitors, and what a frame can hide and lock of it.
+    // Each lab's exercises and embed options.
     let lessons = labs.flat_map(|lab| [format!("lessons-{}.txt", lab.id), format!("lab-{}.txt", lab.id)]);
     let parts = parts(topic).map(|part| format!("{}.bin", part.name()));
     for file in parts.into_iter().chain(lessons) {
@@ -78,9 +78,10 @@ fn parts(topic: &'static Topic) -> [Pack; 3] {
     [Pack::Concept(topic), Pack::Cards(topic), Pack::Glossary]
 }
 
-/// The labs that a topic's texts lead to, whichever field of them names it.
+/// Returns the labs that a topic's text refers to in any field.
 fn linked_labs(topic: &'static Topic) -> Vec<Route> {
-    // What Debug says names every field, those of tomorrow as well. The glossary belongs to all topics.
+    // Searching the `Debug` output covers every field, including future ones. The glossary is skipped because all
+    // topics share it.
     let source = parts(topic).into_iter().take(2).filter_map(Pack::texts).map(|texts| format!("{texts:?}"));
     let source: String = source.collect();
     let is_named =
@@ -88,7 +89,7 @@ fn linked_labs(topic: &'static Topic) -> Vec<Route> {
     content::LABS.iter().filter(|lab| is_named(lab.id)).map(Route::Lab).collect()
 }
 
-/// Values with tabs between; a tab within one would be another value.
+/// Formats a tab-separated line, replacing tabs and newlines within values.
 fn line(values: &[&str]) -> String {
     let values: Vec<String> = values.iter().map(|value| value.replace(['\t', '\n'], " ")).collect();
     format!("{}\n", values.join("\t"))

@@ -1,10 +1,11 @@
-//! Writes every page as HTML, natively: readable before wasm has started, and reachable without rewrite rules.
+//! Static site generation: prerenders every route to an HTML file, natively and with the app's own components. Pages
+//! are then readable before the wasm loads, and need no rewrite rules on the host. Only the development server goes
+//! without these files and renders in the browser.
 //!
-//! The template is `index.html` with the final names of its assets, which it names `"./…"`. In a page two folders down
-//! they become `"../../…"`, so that the site works from any folder of any host. Only `404.html` cannot know from where
-//! it is served: there they start with the base path, and a script corrects them where that is wrong. `shell.html` is a
-//! page without text, for any address: the service worker shows it where there is no network and the page itself was
-//! never visited.
+//! The template is `index.html` with the final asset names, written as `"./…"`. In a page two folders deep they become
+//! `"../../…"`, so that the site works under any path on any host. Only `404.html` cannot know where it is served from:
+//! its URLs start with the base path, and a script corrects them if that is wrong. `shell.html` is an empty app shell
+//! for any URL. The service worker serves it offline for pages that were never visited.
 
 pub mod link_previews;
 pub mod lms_listing;
@@ -27,30 +28,31 @@ use crate::platform::loader::{LIVING_LOOKS, WRITING_LOOKS, looks_file, story_fil
 use crate::platform::navigation::{Location, Root};
 use crate::platform::route::Route;
 
-/// Where the template names the folder of the words.
+/// The template's placeholder for the content folder.
 const WORDS_PLACE: &str = "./words/";
 
-/// The first line of the head: the policy follows it.
+/// The first line of the head. The content security policy is inserted after it.
 const CHARSET: &str = "<meta charset=\"utf-8\">";
 
-/// Where the template has the name of the release.
+/// The template's placeholder for the release hash.
 const RELEASE_PLACE: &str = "data-release=\"\"";
-/// The page without text.
+/// The empty app shell.
 const SHELL: &str = "shell.html";
-/// What finds the site's root for 404.html (`static/root/lost.js`), and from how many folders below it.
+/// The script that finds the site root for `404.html` (`static/root/lost.js`), and the number of folder levels searched
+/// for it.
 const FINDER: &str = "lost.js";
 const DEPTH_MAX: usize = 5;
 
-/// The texts of the site as files, as the build step packed them.
+/// The files of the content folder: text bundles, exercises, stories, embed options and lab style sheets.
 struct Words {
-    /// Names without folder, and bytes.
+    /// File names and contents.
     files: Vec<(String, Vec<u8>)>,
-    /// Named by the hash of all their bytes: a page names the folder and need not list what is in it.
+    /// The folder's name. It contains a hash of all files, so a page need not list them for cache busting.
     folder: String,
 }
 
 impl Words {
-    /// The texts that the program was compiled with.
+    /// Collects the content that is compiled into this binary.
     fn packed(looks: Looks) -> Words {
         let packs = PACKED.iter().map(|(name, bytes)| (format!("{name}.bin"), bytes.to_vec()));
         let lessons = LESSONS.iter().map(|(lab, lines)| (format!("lessons-{lab}.txt"), lines.as_bytes().to_vec()));
@@ -67,7 +69,7 @@ impl Words {
     }
 }
 
-/// The style sheets of single labs, each with the name of its file; none if every page loads all of them.
+/// Per-lab style sheets, as file name and contents. Empty if every page loads all styles.
 type Looks = Vec<(String, Vec<u8>)>;
 
 fn read_looks(folder: &Path) -> Result<Looks, String> {
@@ -78,7 +80,7 @@ fn read_looks(folder: &Path) -> Result<Looks, String> {
     LABS.iter().map(|lab| lab.id).chain([LIVING_LOOKS, WRITING_LOOKS]).map(read).collect()
 }
 
-/// The labs whose pictures stand in a page.
+/// Returns the labs whose style sheets a page needs.
 fn labs_in(route: &Route) -> Vec<&str> {
     let mut labs: Vec<&str> = match route {
         Route::Lab(lab) => vec![lab.id],
@@ -95,32 +97,32 @@ fn labs_in(route: &Route) -> Vec<&str> {
     labs
 }
 
-/// From now on labs are drawn without what they fetch once their picture stands.
+/// Makes labs render without their lazily loaded views.
 pub use crate::ui::lazy::leave_out as leave_out_what_is_later;
 
-/// Where to read and to write.
+/// The prerenderer's inputs and outputs.
 #[derive(Debug)]
 pub struct Options {
     template: PathBuf,
-    /// What files each part of the program consists of: lines of its name and their addresses.
+    /// The chunk manifest: one line per chunk, with its name and the URLs of its files.
     parts: Option<PathBuf>,
     out: PathBuf,
     base_path: String,
-    /// Where to list what belongs to each topic, if anywhere.
+    /// The output path of the LMS course listing, if wanted.
     courses: Option<PathBuf>,
-    /// Where to write what stands on the pages' pictures, if these are drawn.
+    /// The output folder for preview image specs, if wanted.
     previews: Option<PathBuf>,
-    /// The address of the site's root, if it is known.
+    /// The absolute URL of the site root, if known.
     site_url: Option<String>,
-    /// The labs' own style sheets, if the pages do not load all of them.
+    /// The folder of per-lab style sheets, unless every page loads all styles.
     looks: Option<PathBuf>,
 }
 
 impl Options {
-    /// Reads the command line.
+    /// Parses the command line.
     ///
     /// # Errors
-    /// A sentence that names the fault.
+    /// Describes the invalid or missing option.
     pub fn parse(arguments: &[String]) -> Result<Options, String> {
         let (mut template, mut out, mut base_path, mut courses) = (None, None, "/".to_owned(), None);
         let (mut parts, mut previews, mut site_url, mut looks) = (None, None, None, None);
@@ -149,10 +151,10 @@ impl Options {
         Ok(Options { template, parts, out, base_path, courses, previews, site_url, looks })
     }
 
-    /// Writes every page and tells how many there are.
+    /// Writes every page and returns the number of pages.
     ///
     /// # Errors
-    /// A file that cannot be read or written.
+    /// Fails if a file cannot be read or written.
     pub fn write_site(&self) -> Result<usize, String> {
         content::begin_prerendering();
         let looks = self.looks.as_deref().map(read_looks).transpose()?.unwrap_or_default();
@@ -183,7 +185,7 @@ impl Options {
         Ok(routes.len() + 1)
     }
 
-    /// Writes what shows links to the pages elsewhere: files of oEmbed, and what stands on the pictures.
+    /// Writes the files for link previews: oEmbed documents and preview image specs.
     fn write_for_others(&self, routes: &[Route]) -> Result<(), String> {
         if let Some(site) = &self.site_url {
             for lab in LABS {
@@ -212,24 +214,24 @@ fn named(path: &Path, error: &std::io::Error) -> String {
     format!("{}: {error}", path.display())
 }
 
-/// A text of a page with its relative addresses, which are written from the site's root.
+/// Rewrites root-relative `"./` URLs in `text` to be relative to a route's page.
 fn relative_to(route: &Route, text: &str) -> String {
     text.replace("\"./", &format!("\"{}", way_up(route)))
 }
 
-/// The way from a page to the site's root.
+/// Returns the relative path from a route's page to the site root.
 fn way_up(route: &Route) -> &'static str {
     ["./", "../", "../../"][route.path().matches('/').count()]
 }
 
-/// What all pages are made from.
+/// The HTML template shared by all pages.
 struct Template {
     text: String,
-    /// The folder of the words, from the site's root.
+    /// The content folder, relative to the site root.
     words: String,
-    /// The addresses of the files of each part of the program.
+    /// The URLs of each chunk's files.
     parts: Vec<(String, Vec<String>)>,
-    /// Whether a page links the style sheets of the labs in it, since it has no others of them.
+    /// Whether styles are split per lab, so that each page must link those of its labs.
     has_looks: bool,
 }
 
@@ -245,7 +247,7 @@ impl Template {
 
     fn of(text: &str, parts: &str, words: String) -> Template {
         let text = text.replace(WORDS_PLACE, &format!("./{words}"));
-        // All names in it are hashes of what they name, so this changes whenever anything of the site does.
+        // All asset names are content hashes, so this hash changes whenever any part of the site does.
         let mut hash = Fnv1a::default();
         [text.as_str(), parts].iter().for_each(|text| hash.bytes(text.as_bytes()));
         let text = text.replace(RELEASE_PLACE, &format!("data-release=\"{:016x}\"", hash.value()));
@@ -256,8 +258,7 @@ impl Template {
         Template { text, words, parts: parts.lines().filter_map(line).collect(), has_looks: false }
     }
 
-    /// Lets the browser fetch at once what the page shows and the program will ask for: the looks of its labs, its part
-    /// of the program, and its texts.
+    /// Returns the `<link>` tags for a page's lab style sheets, and for preloading its chunk, text bundles and story.
     fn preloads(&self, route: &Route) -> String {
         let sheet = |lab: &&str| format!("<link rel=\"stylesheet\" href=\"./{}{}\">", self.words, looks_file(lab));
         let looks: String = labs_in(route).iter().filter(|_| self.has_looks).map(sheet).collect();
@@ -272,7 +273,7 @@ impl Template {
         looks + &code.map(|file| link(file)).chain(texts.chain(story).map(|file| link(&file))).collect::<String>()
     }
 
-    /// One page; `base_path` is given where the page cannot know how deep it is served.
+    /// Renders a page. `base_path` is given if the page cannot know its own depth.
     fn page(&self, route: &Route, base_path: Option<&str>) -> String {
         let relative = way_up(route);
         let root = base_path.map_or(Root::Relative(relative), |base| Root::Absolute(base.to_owned()));
@@ -283,7 +284,7 @@ impl Template {
             .replace("<div id=\"app\"></div>", &format!("<div id=\"app\">{body}</div>"))
     }
 
-    /// The page without text.
+    /// Renders the empty app shell.
     fn shell(&self, base_path: &str) -> String {
         self.filled("Faultline", "", "", base_path)
     }

@@ -1,11 +1,11 @@
-//! Components as text, outside a browser: for prerendered pages, the pictures of links, and tests.
+//! Server-side rendering of components, for prerendered pages, preview images and tests.
 
 use yew::BaseComponent;
 
-/// Renders a component to HTML, with its default state: effects do not run.
+/// Renders a component to HTML in its initial state. Effects do not run.
 ///
 /// # Panics
-/// If a component asks for the browser while it renders.
+/// If a component calls a browser API while rendering.
 pub fn render<C>(props: C::Properties) -> String
 where
     C: BaseComponent,

@@ -3,37 +3,37 @@
 use faultline_model::prng;
 use rand::seq::SliceRandom;
 
-/// The order in which to show `n` choices: shuffled by a text, so that the right one is not always first and stays
-/// where it was.
+/// Returns a display order for `n` choices. It is seeded by `id`, so the correct answer is not always first and the
+/// order is stable.
 pub fn shuffled(n: usize, by: &str) -> Vec<usize> {
     let mut order: Vec<usize> = (0..n).collect();
     order.shuffle(&mut prng::stream(0, "choices", by));
     order
 }
 
-/// The same for a question that comes again: no choice stands where it stood the `time` before, from 0, so that nobody
-/// learns the place in place of the answer.
+/// Like [`shuffled`], rotated for each `attempt` from 0. No choice keeps its previous position, so students cannot
+/// memorise positions.
 pub fn shuffled_again(n: usize, by: &str, time: u64) -> Vec<usize> {
     let mut order = shuffled(n, by);
     order.rotate_left((time % n.max(1) as u64) as usize);
     order
 }
 
-/// The steps as they stand, by their right places, and what moved last.
+/// The current order of the steps, each identified by its correct position.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Arranged {
     pub order: Vec<usize>,
-    /// The place to which the last move led.
+    /// Destination of the last move, for the screen reader announcement.
     pub moved_to: Option<usize>,
 }
 
 impl Arranged {
-    /// The steps of a card as they stand at first, which is never in order.
+    /// Returns a card's initial order, which is never the correct one.
     pub fn first(n: usize, card: &str) -> Arranged {
         Arranged::again(n, card, 0)
     }
 
-    /// The same for a card that was asked so often before.
+    /// Returns the initial order for the given attempt, counted from 0.
     pub fn again(n: usize, card: &str, time: u64) -> Arranged {
         let mut order = shuffled_again(n, card, time);
         if n > 1 && order.is_sorted() {
@@ -42,13 +42,13 @@ impl Arranged {
         Arranged { order, moved_to: None }
     }
 
-    /// Whether every step is in its place.
+    /// Returns whether the order is correct.
     pub fn is_right(&self) -> bool {
         self.order.is_sorted()
     }
 }
 
-/// An order once what stood at one place stands at another.
+/// Returns the order with the step at `from` moved to `to`.
 pub fn moved(order: &[usize], [from, to]: [usize; 2]) -> Vec<usize> {
     let mut order = order.to_vec();
     let step = order.remove(from);

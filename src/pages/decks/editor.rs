@@ -1,7 +1,7 @@
-//! The cards of a deck, to be changed in the page.
+//! In-page editor for a deck's cards.
 //!
-//! A text is saved when its field is left, and when the page is: nobody has to remember a button. What cannot be saved
-//! stays in its field, and the editor says why.
+//! Changes are saved automatically when a field loses focus and when the user leaves the page. Invalid input stays in
+//! its field, with an error message.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -15,9 +15,10 @@ use crate::platform::query::shortened;
 use crate::study::decks::{DecksHandle, Draft, Edit, OwnDeck, texts_of};
 use crate::ui::widgets::{button, hint, message, nothing};
 
-/// So many cards are shown at first, and so many more each time: two thousand would make a phone wait.
+/// Number of cards shown initially and added by "Show more cards". Rendering two thousand at once is too slow on a
+/// phone.
 const N_SHOWN: usize = 50;
-/// With so many cards one looks for a card by its words.
+/// Decks with more cards than this get a search field.
 const N_SEARCHED: usize = 10;
 
 #[derive(Properties, PartialEq)]
@@ -27,7 +28,7 @@ pub struct DeckEditorProps {
     pub on_close: Callback<()>,
 }
 
-/// A card whose texts are typed and not saved; none is a new one.
+/// Unsaved input for a card's question and answer. `card` is `None` for a new card.
 #[derive(Clone, PartialEq)]
 struct Typed {
     card: Option<Draft>,
@@ -35,32 +36,32 @@ struct Typed {
     is_faulty: bool,
 }
 
-/// What came of the last change.
+/// Status message for the last change.
 #[derive(Clone, Default, PartialEq)]
 struct Said {
     text: String,
-    /// The card that was removed, with its place.
+    /// The removed card and its index, for Undo.
     removed: Option<(usize, Draft)>,
 }
 
-/// What the editor works with.
+/// State shared by the editor's callbacks.
 #[derive(Clone)]
 struct Desk {
     decks: DecksHandle,
-    /// As it was last shown.
+    /// The deck as last rendered.
     deck: Rc<OwnDeck>,
     typed: Rc<RefCell<Vec<Typed>>>,
     set_message: UseStateSetter<Said>,
 }
 
 impl Desk {
-    /// What is typed for a card and not saved.
+    /// Returns the unsaved input for a card.
     fn typed(&self, card: Option<&Draft>) -> Option<Typed> {
         let is_it = |typed: &&Typed| typed.card.as_ref().map(|card| &card.id) == card.map(|card| &card.id);
         self.typed.borrow().iter().find(is_it).cloned()
     }
 
-    /// Notes what a card's field says now.
+    /// Records the current text of a field: `n` is 0 for the question and 1 for the answer.
     fn note(&self, card: Option<&Draft>, n: usize, text: String) {
         let saved = || card.map_or_else(Default::default, |card| texts_of(card).map(str::to_owned));
         let mut typed =
@@ -75,9 +76,9 @@ impl Desk {
         self.typed.borrow_mut().retain(|typed| typed.card.as_ref().map(|card| &card.id) != id);
     }
 
-    /// Saves what is typed, and says whether nothing is left. A new card is left alone unless `is_last`.
+    /// Saves pending edits and returns whether none remain. A new card is saved only if `is_closing`.
     fn settle(&self, is_last: bool) -> bool {
-        // A change has the page drawn at once, from what is noted: so nothing is borrowed meanwhile.
+        // Saving re-renders synchronously and reads `pending`, so no borrow may be held meanwhile.
         let all = self.typed.borrow().clone();
         for typed in all.iter().filter(|typed| is_last || typed.card.is_some()) {
             self.save(typed);
@@ -113,7 +114,7 @@ impl Desk {
 
     fn remove(&self, at: usize, card: &Draft) {
         self.forget(Some(card));
-        let _ = self.decks.edit(&self.deck, Edit::Remove(card.id.clone())); // it can always be removed
+        let _ = self.decks.edit(&self.deck, Edit::Remove(card.id.clone())); // removal cannot fail
         self.set_message.set(Said { text: "Card removed.".to_owned(), removed: Some((at, card.clone())) });
     }
 
@@ -123,18 +124,17 @@ impl Desk {
     }
 }
 
-/// The editor.
 #[component]
 pub fn DeckEditor(props: &DeckEditorProps) -> Html {
     let status = use_state(Said::default);
     let typed = use_mut_ref(Vec::new);
     let n_shown = use_state(|| N_SHOWN);
-    // The cards that a search found when it was typed: a card stays in view while its words change.
+    // Ids that matched when the search was typed, so that a card does not vanish while it is being edited.
     let found = use_state(|| None::<Vec<String>>);
     let deck = Rc::new(props.deck.clone());
     let desk = Desk { decks: props.decks.clone(), deck: deck.clone(), typed, set_message: status.setter() };
     use_settling(&desk);
-    // The button that opened it is gone.
+    // The focused Edit button has just been removed.
     use_effect_with((), |()| browser::focus(".editor"));
     let on_leave = {
         let desk = desk.clone();
@@ -180,7 +180,7 @@ pub fn DeckEditor(props: &DeckEditorProps) -> Html {
     }
 }
 
-/// Saves what is typed when the page is left, by a link or for good.
+/// Saves pending edits on unmount and on `pagehide`.
 #[hook]
 fn use_settling(desk: &Desk) {
     let latest = use_mut_ref(|| desk.clone());
@@ -201,7 +201,7 @@ fn use_settling(desk: &Desk) {
     });
 }
 
-/// The cards with all of some words.
+/// Renders the search field, which matches cards containing all the words typed.
 fn search(deck: &Rc<OwnDeck>, found: &UseStateSetter<Option<Vec<String>>>) -> Html {
     let (deck, found) = (deck.clone(), found.clone());
     let oninput = Callback::from(move |event: InputEvent| {
@@ -233,7 +233,7 @@ fn entry(desk: &Desk, at: usize, card: &Draft) -> Html {
         <li key={card.id.clone()} value={(at + 1).to_string()}>
             <div role="group" aria-label={name.clone()}>
                 { field(desk, Some(card), 0) }
-                // The steps of an order are its answer.
+                // An ordering card has steps instead of an answer.
                 { if card.answer.is_empty() { nothing() } else { field(desk, Some(card), 1) } }
                 <button type="button" onclick={on_remove} aria-label={format!("Remove {name}")}>{ "Remove" }</button>
             </div>
@@ -260,10 +260,10 @@ fn new_card(desk: &Desk) -> Html {
     }
 }
 
-/// The field of a card's question or answer. It shows what is typed, also when the page is drawn anew meanwhile.
+/// Renders a card's question or answer field. Unsaved input survives re-renders.
 fn field(desk: &Desk, card: Option<&Draft>, n: usize) -> Html {
     let typed = desk.typed(card);
-    // What is missing is the question, or else the answer is at fault.
+    // If the question is empty the error belongs to it, otherwise to the answer.
     let is_at_fault = |typed: &Typed| typed.is_faulty && typed.texts[0].trim().is_empty() == (n == 0);
     let is_invalid = typed.as_ref().is_some_and(is_at_fault).to_string();
     let value = match (typed, card) {

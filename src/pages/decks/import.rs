@@ -1,4 +1,4 @@
-//! Taking a deck in, from a file or from a text that was pasted. Both are read in the same way.
+//! Deck import UI. A file and pasted text go through the same parser.
 
 use web_sys::{Blob, File, HtmlInputElement, HtmlTextAreaElement};
 use yew::platform::spawn_local;
@@ -10,15 +10,15 @@ use crate::study::decks::{self, BYTES_MAX, DecksHandle, Fault, OwnDeck, Read, Sh
 use crate::ui::table::{Row, head, table, text};
 use crate::ui::widgets::{button, hint, message, nothing};
 
-/// What cards are read from.
+/// A file or pasted text to import.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Source {
-    /// What the text is called in messages.
+    /// Name of the source in messages.
     called: String,
-    /// The name of the file. It names the deck, unless the text has a title.
+    /// File name, which also names the deck unless the text has a title.
     file: String,
     blob: Blob,
-    /// Where a text was pasted, and the name of its deck. They are emptied when nothing is left to mend.
+    /// The paste area and the deck name field. Both are cleared after an import without errors.
     fields: [NodeRef; 2],
 }
 
@@ -29,23 +29,23 @@ impl Source {
     }
 }
 
-/// What came of the last file or text.
+/// Result of the last import.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Opened {
     message: String,
     faults: Vec<Fault>,
     n_faults: usize,
-    /// What was left out on purpose.
+    /// Notes about content that was deliberately skipped.
     notes: Vec<String>,
-    /// The text, if its reader has to say how it is meant.
+    /// Set if the source is ambiguous and the user has to choose an interpretation.
     doubt: Option<(Source, Doubt)>,
-    /// The deck, if another has its name and the reader has to say what becomes of that.
+    /// The imported deck, if its name is taken and the user has to choose between replacing and keeping both.
     rival: Option<OwnDeck>,
     fields: [NodeRef; 2],
 }
 
 impl Opened {
-    /// All is taken in: fields whose text has no fault are free for another.
+    /// Clears the paste fields, unless their text has errors to fix.
     fn finish(&self) {
         if self.n_faults > 0 {
             return;
@@ -58,10 +58,10 @@ impl Opened {
     }
 }
 
-/// What happens to a deck when a new one takes its place.
+/// Verb phrase for the message shown when a deck is replaced.
 const REPLACED: &str = "replaced, with what you know of its cards";
 
-/// What to say when a deck has taken the place of another.
+/// Builds the message for a replaced deck, including how many cards are new.
 fn told_replaced(deck: &OwnDeck, shelf: &Shelf) -> String {
     let summary = deck_sentence(deck, REPLACED);
     match shelf.deck(&deck.id).map_or(0, |known| decks::n_new(deck, known)) {
@@ -71,7 +71,7 @@ fn told_replaced(deck: &OwnDeck, shelf: &Shelf) -> String {
     }
 }
 
-/// Reads cards and takes their deck in.
+/// Parses `source` asynchronously, stores the deck and reports the outcome.
 pub fn open(source: Source, reading: Reading, decks: DecksHandle, opened: UseStateSetter<Opened>) {
     spawn_local(async move {
         let called = &source.called;
@@ -90,7 +90,7 @@ pub fn open(source: Source, reading: Reading, decks: DecksHandle, opened: UseSta
 }
 
 async fn read(source: &Source, reading: Reading) -> Result<Read, Unread> {
-    // In UTF-16 a text has twice its bytes.
+    // UTF-16 text takes twice as many bytes.
     if source.blob.size() > 2.0 * BYTES_MAX as f64 {
         return Err(Unread::Fault("It is larger than 1 MB. Put its cards into several files."));
     }
@@ -99,7 +99,7 @@ async fn read(source: &Source, reading: Reading) -> Result<Read, Unread> {
     decks::read(&source.file, &(readers.text)(&bytes, reading)?, reading)
 }
 
-/// Takes a deck in, if it has a card.
+/// Stores the parsed deck, unless it is empty or conflicts with an existing deck.
 fn take(source: &Source, read: Read, decks: &DecksHandle) -> Opened {
     let (faults, n_faults, n, notes) = (read.faults.clone(), read.n_faults, read.cards.len(), read.notes.clone());
     let has_title = read.title.is_some();
@@ -109,7 +109,7 @@ fn take(source: &Source, read: Read, decks: &DecksHandle) -> Opened {
     let opened = |message, rival| Opened { message, faults, n_faults, notes, rival, doubt: None, fields };
     if let Some(known) = known {
         decks::recognise(&mut deck, known);
-        // A table has no room for a title.
+        // CSV has no place for a title, so keep the existing one.
         if !has_title {
             deck.title.clone_from(&known.title);
         }
@@ -128,7 +128,7 @@ fn take(source: &Source, read: Read, decks: &DecksHandle) -> Opened {
     opened
 }
 
-/// A deck, what has become of it, and how many cards it has.
+/// Formats a deck's title, what happened to it and its card count.
 fn deck_sentence(deck: &OwnDeck, verb: &str) -> String {
     match deck.cards.len() {
         1 => format!("“{}” {verb}: 1 card.", deck.title),
@@ -136,7 +136,7 @@ fn deck_sentence(deck: &OwnDeck, verb: &str) -> String {
     }
 }
 
-/// The button for a file, and the field for a text.
+/// Renders the file picker and the paste area.
 pub fn opening(decks: &DecksHandle, opened: &UseStateSetter<Opened>, fields: &[NodeRef; 2]) -> Html {
     let [text, name] = fields;
     let on_file = {
@@ -156,7 +156,7 @@ pub fn opening(decks: &DecksHandle, opened: &UseStateSetter<Opened>, fields: &[N
             let text = text.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
             let name = name.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
             if let Some(blob) = browser::blob_of(&text) {
-                // What follows the last dot is taken for the kind of a file.
+                // Add an extension, or the text after the name's last dot would be taken for one.
                 let file = if name.trim().is_empty() { name } else { format!("{name}.txt") };
                 let source = Source { called: "The text".to_owned(), file, blob, fields: fields.clone() };
                 open(source, Reading::default(), decks.clone(), opened.clone());
@@ -193,7 +193,7 @@ pub fn opening(decks: &DecksHandle, opened: &UseStateSetter<Opened>, fields: &[N
     }
 }
 
-/// What came of the last file or text, with what is wrong in it.
+/// Renders the outcome of the last import, with its errors.
 pub fn account(opened: &Opened, decks: &DecksHandle, setter: &UseStateSetter<Opened>) -> Html {
     let doubt = opened.doubt.as_ref().map_or_else(nothing, |(source, doubt)| {
         let (source, decks, setter) = (source.clone(), decks.clone(), setter.clone());
@@ -225,7 +225,7 @@ pub fn account(opened: &Opened, decks: &DecksHandle, setter: &UseStateSetter<Ope
     }
 }
 
-/// Asks before a deck replaces another.
+/// Asks whether to replace the existing deck or keep both.
 fn rivals(opened: &Opened, decks: &DecksHandle, set: &UseStateSetter<Opened>) -> Html {
     let Some(rival) = &opened.rival else { return nothing() };
     let put = |name: &'static str, deck: OwnDeck, message: String| {

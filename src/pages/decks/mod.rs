@@ -1,5 +1,6 @@
-//! Decks of the reader's own: opened from a file or pasted, changed here, kept in this browser, studied beside the
-//! cards of the site.
+//! The page for user-created decks: import from a file or pasted text, edit, export and delete.
+//!
+//! Decks are stored in this browser and are studied alongside the built-in cards.
 
 mod editor;
 mod import;
@@ -25,21 +26,20 @@ use import::{Opened, Source, account, open, opening};
 
 const TOML_KIND: &str = "application/toml";
 const CSV_KIND: &str = "text/csv";
-/// A deck to write one's own over, with a card of each kind.
+/// Starter deck with one card of each kind.
 const TEMPLATE_TOML: &str = include_str!("../../study/decks/template.toml");
 const TEMPLATE_CSV: &str = include_str!("../../study/decks/template.csv");
 
-/// What is being done to one of the decks.
+/// The action in progress on one of the decks.
 #[derive(Debug, Clone, Default, PartialEq)]
 enum Turn {
     #[default]
     None,
-    /// A second press removes the deck of this id.
+    /// Waiting for a second click to confirm removal of the deck with this id.
     Removing(String),
     Editing(String),
 }
 
-/// The page.
 #[component]
 pub fn DecksPage() -> Html {
     let decks = use_deck_keeper();
@@ -81,7 +81,8 @@ pub fn DecksPage() -> Html {
     }
 }
 
-/// What the reader should know about how the decks are kept. Blocked storage and damaged cards are told above the page.
+/// Renders a notice about deck storage, if needed. Blocked storage and corrupt cards are reported above the page
+/// instead.
 fn status_notice(status: &Status) -> Html {
     match status {
         Status::OnlyThisPage(StorageError::Full) => notice(
@@ -96,7 +97,7 @@ fn status_notice(status: &Status) -> Html {
     }
 }
 
-/// The decks that are there.
+/// Lists the stored decks.
 fn shelf(decks: &DecksHandle, turn: &UseStateHandle<Turn>) -> Html {
     if decks.shelf.decks().is_empty() {
         return html! { <p>{ "There is no deck of yours in this browser yet." }</p> };
@@ -197,7 +198,7 @@ fn how_to() -> Html {
     }
 }
 
-/// Files to start from.
+/// Renders download buttons for the templates and for a built-in topic's cards as TOML.
 fn templates(
     chosen: Option<&'static content::Topic>,
     choose: &UseStateSetter<Option<&'static content::Topic>>,

@@ -1,13 +1,13 @@
-//! The texts that put an embedding into a page: two of HTML, a link, addresses.
+//! Renders an embed as a custom element, an iframe, a Markdown link or a URL.
 //!
-//! Whatever a link said stands in them encoded for its place: in an attribute, in an address, in Markdown. Nothing has
-//! an empty line, which would end a block of HTML within Markdown.
+//! Values from the query are escaped for their context: HTML attribute, URL or Markdown. No snippet contains a blank
+//! line, because that would end an HTML block in Markdown.
 
 use super::{Embedding, Framed};
 use crate::content::Lab;
 
-/// The embedding as an element of our script's: it grows with its content, and is a link until then and without
-/// scripts.
+/// Renders the `<faultline-lab>` custom element, which resizes to fit its content. It falls back to a link until the
+/// script has loaded, or if scripts are off.
 pub fn element(embedding: &Embedding, root: &str) -> String {
     format!(
         "{}\n<faultline-lab {}>\n  <a href=\"{}\">{}</a>\n</faultline-lab>\n",
@@ -18,12 +18,12 @@ pub fn element(embedding: &Embedding, root: &str) -> String {
     )
 }
 
-/// The script that makes the elements of a page work; once a page is enough.
+/// Renders the `<script>` tag that defines the custom element. A page needs it only once.
 pub fn script(root: &str) -> String {
     format!("<script src=\"{}embed.js\" async></script>", escaped(root))
 }
 
-/// The element's attributes: what stands in it, the scenario, how it is shown.
+/// Formats the element's attributes: content, scenario and display options.
 fn attributes(embedding: &Embedding) -> String {
     let first = match &embedding.framed {
         Framed::Lab { lab, .. } => ("lab", lab.id.to_owned()),
@@ -38,7 +38,7 @@ fn attributes(embedding: &Embedding) -> String {
     pairs.join(" ")
 }
 
-/// The embedding as a plain frame of fixed height.
+/// Renders a plain iframe of fixed height.
 pub fn frame(embedding: &Embedding, root: &str) -> String {
     format!(
         "<iframe src=\"{}\" title=\"{}\" width=\"100%\" height=\"{}\" loading=\"lazy\" \
@@ -49,32 +49,32 @@ pub fn frame(embedding: &Embedding, root: &str) -> String {
     )
 }
 
-/// A link in Markdown, for places that take no frame.
+/// Renders a Markdown link, for sites that do not allow iframes.
 pub fn markdown(embedding: &Embedding, root: &str) -> String {
-    // Round brackets would end the address, and square ones its text.
+    // Parentheses would end the URL, and square brackets the link text.
     let address = page_address(embedding, root).replace('(', "%28").replace(')', "%29");
     let title = title(embedding).replace('[', "\\[").replace(']', "\\]");
     format!("[{title}]({address})\n")
 }
 
-/// The address of the page by itself.
+/// Returns the URL of the standalone page.
 pub fn page_address(embedding: &Embedding, root: &str) -> String {
     let query = embedding.page_query();
     let mark = if query.is_empty() { "" } else { "?" };
     format!("{root}{}{mark}{}", embedding.route().path(), strict(&query))
 }
 
-/// The address of what stands in the frame.
+/// Returns the URL for the iframe's `src`.
 pub fn frame_address(embedding: &Embedding, root: &str) -> String {
     format!("{root}{}?{}", embedding.route().path(), strict(&embedding.frame_query()))
 }
 
-/// The address of a lab's file of oEmbed, on a site that was built for an address.
+/// Returns the URL of a lab's oEmbed file. It exists only if the site was built with its public URL.
 pub fn oembed_address(lab: &Lab, site: &str) -> String {
     format!("{site}oembed/{}.json", lab.id)
 }
 
-/// What a frame is called.
+/// Returns the iframe's title.
 pub fn title(embedding: &Embedding) -> String {
     match &embedding.framed {
         Framed::Lab { lab, .. } => format!("{}: {}", lab.title, lab.question),
@@ -82,12 +82,12 @@ pub fn title(embedding: &Embedding) -> String {
     }
 }
 
-/// A query as every program takes it: what browsers let stand in an address, others do not.
+/// Percent-encodes characters that browsers tolerate in a URL but other software rejects.
 fn strict(query: &str) -> String {
     query.replace('|', "%7C").replace('\\', "%5C").replace('^', "%5E").replace('{', "%7B").replace('}', "%7D")
 }
 
-/// A text within double quotes or between tags.
+/// Escapes text for a double-quoted HTML attribute or element content.
 pub fn escaped(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for c in text.chars() {

@@ -1,11 +1,12 @@
-//! What a teacher pastes into another page to embed a lab or a card.
+//! Generates the snippets that teachers paste into another page to embed a lab or a card.
 //!
-//! An [`Embedding`] is what stands in the frame and how. The builder's own link carries it (`lab=quorum&n=5&locked=n`);
-//! its keys are others than those of the frame's address (`lock=n`), which mean the page that they stand on. `texts`
-//! writes it as HTML, Markdown and addresses, `places` says how that gets into a page of Moodle, mdBook and others.
+//! An [`EmbedConfig`] says what the iframe shows and how. The embed builder keeps it in its own query string
+//! (`lab=quorum&n=5&locked=n`). Those keys differ from the keys of the iframe's URL (`lock=n`), which would apply to
+//! the builder page itself. `markup` renders the config as HTML, Markdown and URLs; `platforms` has the instructions
+//! for Moodle, mdBook and others.
 //!
-//! A scenario is carried as it is. Whether a lab can use its values only the lab's program knows, and says so in the
-//! frame; here a key is known or it is not.
+//! Scenario values are passed through unchecked, and only their keys are validated here. The lab's own chunk validates
+//! the values and reports problems inside the iframe.
 
 pub mod markup;
 pub mod platforms;
@@ -17,49 +18,49 @@ use crate::platform::query_values::{Choices, choice_word, take_choice};
 use crate::platform::route::Route;
 use platforms::Place;
 
-/// How high a frame can be asked to be, in pixels.
+/// Minimum and maximum iframe height, in pixels.
 pub const HEIGHT: (u32, u32) = (200, 2_000);
-/// The height unless something else is asked for.
+/// Default iframe height, in pixels.
 const HEIGHT_DEFAULT: u32 = 640;
-/// What stands in the frame unless the link says.
+/// The lab embedded when the query names none.
 const LAB_DEFAULT: &str = "quorum";
 
-/// The parameters of the builder's link, before those of the scenario.
+/// The builder's own query keys, excluding the scenario's.
 const KEYS: [&str; 10] = ["lab", "card", "preset", "locked", "hidden", "look", "still", "aim", "height", "place"];
-/// The parameters of a frame's address that are not the scenario's; the scheme is EMBEDDING.md's.
+/// Query keys of an iframe URL, excluding the scenario's. They are documented in EMBEDDING.md.
 #[cfg(test)]
 const FRAME_KEYS: [&str; 12] =
     ["embed", "theme", "lang", "lock", "hide", "motion", "goal", "preset", "card", "store", "course", "fit"];
-/// What a lab's link carries beside the settings that can be locked.
+/// Keys of a lab URL that are passed through but are not lockable settings.
 const CARRIED: [&str; 3] = ["at", "keys", "trace"];
 
-/// The parts of a frame that can be hidden in every lab, before the lab's own.
+/// Elements that can be hidden in every lab. They are listed before the lab's own.
 const SHARED_PARTS: [Knob; 3] =
     [("title", "Title and question"), ("panels", "All below the picture"), ("open", "The link to the whole page")];
 
-/// How light or dark a frame is.
+/// Colour theme of an embed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Look {
-    /// As the reader's system has it.
+    /// Follows the user's system preference.
     Auto,
     Light,
     Dark,
-    /// Larger and with more contrast.
+    /// Larger type and higher contrast.
     Projector,
 }
 
-/// The looks, by their words in links.
+/// The themes, with their values in the query string.
 pub const LOOKS: Choices<Look> =
     &[("auto", Look::Auto), ("light", Look::Light), ("dark", Look::Dark), ("projector", Look::Projector)];
 
-/// What stands in the frame.
+/// The lab or card that an embed shows.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Framed {
     Lab {
         lab: &'static Lab,
-        /// A preset to predict; empty for none. It has a scenario of its own.
+        /// Id of a prediction preset, or empty. A preset brings its own scenario.
         preset: String,
-        /// Pairs of the lab's link, decoded, in their order.
+        /// The lab's query parameters, decoded and in their original order.
         scenario: Vec<(String, String)>,
     },
     Card {
@@ -68,24 +69,24 @@ pub enum Framed {
     },
 }
 
-/// What stands in a frame, and how.
+/// An embed's content and display options.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Embedding {
     pub framed: Framed,
-    /// The keys that readers cannot change.
+    /// Keys of the settings that users cannot change.
     pub locked: Vec<&'static str>,
-    /// The parts that are not shown.
+    /// Names of the hidden elements.
     pub hidden: Vec<&'static str>,
     pub look: Look,
-    /// Whether nothing moves by itself.
+    /// Whether autoplay and animation are off.
     pub is_still: bool,
-    /// Whether answers may be kept in the reader's browser.
+    /// Whether answers may be saved in localStorage.
     pub is_kept: bool,
-    /// The conditions that the frame marks, `name:value,…`; empty for none.
+    /// Goal conditions that the embed tracks, as `name:value,…`, or empty.
     pub goal: String,
-    /// The least height in pixels, within [`HEIGHT`].
+    /// Minimum height in pixels, within [`HEIGHT_RANGE`].
     pub height: u32,
-    /// What the page is written with that it is to stand in.
+    /// The platform that the snippet is for.
     pub place: Place,
 }
 
@@ -96,12 +97,12 @@ impl Default for Embedding {
 }
 
 impl Embedding {
-    /// A lab as it comes.
+    /// Creates a config for a lab in its default state.
     pub fn of_lab(lab: &'static Lab) -> Embedding {
         Self::of(Framed::Lab { lab, preset: String::new(), scenario: Vec::new() })
     }
 
-    /// A card.
+    /// Creates a config for a single card.
     pub fn of_card(topic: &'static Topic, id: &'static str) -> Embedding {
         Embedding { height: 420, ..Self::of(Framed::Card { topic, id }) }
     }
@@ -120,7 +121,7 @@ impl Embedding {
         }
     }
 
-    /// The lab in the frame, if it is one.
+    /// Returns the embedded lab, or `None` for a card.
     pub fn lab(&self) -> Option<&'static Lab> {
         match self.framed {
             Framed::Lab { lab, .. } => Some(lab),
@@ -128,18 +129,18 @@ impl Embedding {
         }
     }
 
-    /// What of the lab can be locked.
+    /// Returns the lab's lockable settings.
     pub fn keys(&self) -> &'static [Knob] {
         self.lab().and_then(|lab| labs::knobs(lab.id)).map_or(&[], |knobs| knobs.keys)
     }
 
-    /// What of the lab's page can be hidden.
+    /// Returns the elements of the lab's page that can be hidden.
     pub fn parts(&self) -> Vec<Knob> {
         let own = self.lab().and_then(|lab| labs::knobs(lab.id));
         own.map_or(Vec::new(), |knobs| [&SHARED_PARTS, knobs.parts].concat())
     }
 
-    /// Reads the builder's link. Never fails: what cannot be used becomes a note.
+    /// Parses the builder's query. Never fails: invalid values become warnings.
     pub fn from_query(query: &str) -> (Embedding, Vec<Note>) {
         let mut fields = Fields::parse(query);
         let card = fields.take_known("card", card, |name| format!("there is no card `{name}`; a lab is shown instead"));
@@ -162,7 +163,8 @@ impl Embedding {
         (embedding, fields.finish(&KEYS))
     }
 
-    /// Asks for the goal of a challenge. A lab that opens as it comes opens where the challenge starts.
+    /// Sets the goal to a challenge's conditions. A lab still in its default state also gets the challenge's starting
+    /// scenario.
     pub fn aim_at(&mut self, challenge: &Challenge) {
         self.goal = goal_of(challenge);
         let is_plain = self.page_query().is_empty();
@@ -174,7 +176,7 @@ impl Embedding {
         }
     }
 
-    /// Takes the preset, and those pairs that the lab knows.
+    /// Consumes the preset and the parameters that the lab recognises.
     fn take_scenario(&mut self, fields: &mut Fields) {
         let keys: Vec<&str> = self.lab().map_or(Vec::new(), |lab| lab_keys(lab.id).collect());
         if let Framed::Lab { preset, scenario, .. } = &mut self.framed {
@@ -183,7 +185,7 @@ impl Embedding {
         }
     }
 
-    /// The builder's link to this.
+    /// Serialises the config as the builder's query.
     pub fn to_query(&self) -> String {
         let mut pairs: Vec<(&str, String)> = Vec::new();
         let (usual, preset) = match &self.framed {
@@ -215,12 +217,12 @@ impl Embedding {
         query::write(&pairs)
     }
 
-    /// The word of the look in links; empty for the usual one.
+    /// Returns the theme's query value, or an empty string for the default.
     fn look_word(&self) -> &'static str {
         if self.look == Look::Auto { "" } else { choice_word(self.look, LOOKS) }
     }
 
-    /// The pairs of the lab's link.
+    /// Returns the lab's query parameters. They are empty if a preset is selected.
     fn scenario(&self) -> &[(String, String)] {
         match &self.framed {
             Framed::Lab { scenario, preset, .. } if preset.is_empty() => scenario,
@@ -228,7 +230,7 @@ impl Embedding {
         }
     }
 
-    /// The page that stands in the frame.
+    /// Returns the route of the embedded page.
     pub fn route(&self) -> Route {
         match self.framed {
             Framed::Lab { lab, .. } => Route::Lab(lab),
@@ -236,7 +238,7 @@ impl Embedding {
         }
     }
 
-    /// The query of the page by itself, outside a frame.
+    /// Returns the query of the standalone page, without embed options.
     pub fn page_query(&self) -> String {
         let mut pairs: Vec<(&str, String)> =
             self.scenario().iter().map(|(key, value)| (key.as_str(), value.clone())).collect();
@@ -244,7 +246,7 @@ impl Embedding {
         query::write(&pairs)
     }
 
-    /// The query of the page in the frame.
+    /// Returns the query of the iframe's URL.
     pub fn frame_query(&self) -> String {
         let page = self.page_query();
         let settings = query::write(&self.settings().collect::<Vec<_>>());
@@ -252,7 +254,7 @@ impl Embedding {
         parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("&")
     }
 
-    /// The preset or the card, by the key that names it.
+    /// Yields the `preset` or `card` parameter, if there is one.
     fn named(&self) -> impl Iterator<Item = (&'static str, &str)> {
         let named = match &self.framed {
             Framed::Lab { preset, .. } => ("preset", preset.as_str()),
@@ -261,7 +263,7 @@ impl Embedding {
         Some(named).into_iter().filter(|(_, value)| !value.is_empty())
     }
 
-    /// How the frame differs from one that nobody has set, by the keys of its address.
+    /// Yields the embed options that differ from their defaults, as iframe URL parameters.
     fn settings(&self) -> impl Iterator<Item = (&'static str, String)> {
         let all = [
             ("theme", self.look_word().to_owned()),
@@ -274,10 +276,10 @@ impl Embedding {
         all.into_iter().filter(|(_, value)| !value.is_empty())
     }
 
-    /// Reads an address of the site that somebody pasted: of a lab's page, of a card's, or of a frame.
+    /// Parses a pasted URL of a lab, a card or an embed.
     ///
     /// # Errors
-    /// What was expected.
+    /// Returns a message describing the expected URL.
     pub fn from_address(text: &str) -> Result<Embedding, String> {
         let address = text.trim().split('#').next().unwrap_or_default();
         let (path, query) = address.split_once('?').unwrap_or((address, ""));
@@ -305,28 +307,28 @@ impl Embedding {
     }
 }
 
-/// The conditions of a challenge, as the address of a frame names them: commas part conditions, so one that lists
-/// several things becomes one for each.
+/// Formats a challenge's conditions as a `goal=` value. Commas separate conditions, so a condition with a list of
+/// values becomes one condition per value.
 pub fn goal_of(challenge: &Challenge) -> String {
     let each =
         challenge.conditions.iter().flat_map(|(name, value)| value.split(',').map(move |one| (name, one.trim())));
     each.map(|(name, value)| format!("{name}:{value}")).collect::<Vec<_>>().join(",")
 }
 
-/// What a lab's link can carry.
+/// Returns every query key that a lab accepts.
 fn lab_keys(lab: &str) -> impl Iterator<Item = &'static str> {
     let own = labs::knobs(lab).map_or(&[][..], |knobs| knobs.keys);
     own.iter().map(|(key, _)| *key).chain(CARRIED)
 }
 
-/// A card and its topic.
+/// Looks up a card and its published topic.
 fn card(id: &str) -> Option<(&'static Topic, &'static str)> {
     let topic = content::topic_of_card(id).filter(|topic| topic.is_open)?;
     let id = content::card_ids(topic.id).iter().find(|known| **known == id)?;
     Some((topic, id))
 }
 
-/// Takes a list of names, in the order of those that are known; each that is not is noted.
+/// Consumes a comma-separated list of names and returns them in the order of `known`. Unknown names become warnings.
 fn take_names(fields: &mut Fields, key: &str, known: &[Knob]) -> Vec<&'static str> {
     let text = fields.take_text(key).unwrap_or_default();
     let asked: Vec<&str> = text.split(',').map(str::trim).filter(|name| !name.is_empty()).collect();
@@ -336,10 +338,10 @@ fn take_names(fields: &mut Fields, key: &str, known: &[Knob]) -> Vec<&'static st
     known.iter().map(|(name, _)| *name).filter(|name| asked.contains(name)).collect()
 }
 
-/// Reads a height in pixels.
+/// Parses a height in pixels.
 ///
 /// # Errors
-/// What was expected.
+/// Returns a message with the valid range.
 pub fn parse_height(text: &str) -> Result<u32, String> {
     let (min, max) = HEIGHT;
     let height = text.trim().trim_end_matches("px").trim_end().parse().ok();

@@ -1,12 +1,12 @@
-//! How an embedding gets into a page, for the programs that courses are written with.
+//! Embedding instructions and snippets for each authoring platform.
 //!
-//! The examples' texts are those of the builder: whatever it can write, it can write for each of these places.
+//! The embed builder and the embedding guide both use these, so any embed can be generated for any platform.
 
 use super::Embedding;
 use super::markup::{element, escaped, frame, frame_address, markdown, page_address, script, title};
 use crate::platform::query_values::Choices;
 
-/// A program that pages are written with.
+/// An LMS or site generator that hosts the embed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Place {
     Html,
@@ -20,7 +20,7 @@ pub enum Place {
     Elsewhere,
 }
 
-/// Every place, by its word in links.
+/// The platforms, with their values in the query string.
 pub const PLACES: Choices<Place> = &[
     ("html", Place::Html),
     ("moodle", Place::Moodle),
@@ -33,16 +33,16 @@ pub const PLACES: Choices<Place> = &[
     ("elsewhere", Place::Elsewhere),
 ];
 
-/// A text to be copied.
+/// A piece of text for the user to copy.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Text {
-    /// What it is and where it goes, as a heading.
+    /// Heading that says what the snippet is or where it goes.
     pub name: &'static str,
     pub text: String,
 }
 
 impl Place {
-    /// Its name.
+    /// Returns the display name.
     pub fn name(self) -> &'static str {
         match self {
             Place::Html => "Plain HTML",
@@ -57,7 +57,7 @@ impl Place {
         }
     }
 
-    /// What to do with the texts, step by step.
+    /// Returns step-by-step instructions for using the snippets.
     pub fn steps(self) -> &'static [&'static str] {
         match self {
             Place::Html => &[
@@ -102,7 +102,7 @@ impl Place {
         }
     }
 
-    /// The texts, for a site whose root is at an address.
+    /// Generates the platform's snippets. `root` is the absolute URL of the site root.
     pub fn texts(self, embedding: &Embedding, root: &str) -> Vec<Text> {
         let text = |name, text: String| Text { name, text };
         let frame = || frame(embedding, root);
@@ -135,25 +135,25 @@ impl Place {
     }
 }
 
-/// The element where the page names the script elsewhere.
+/// Renders the custom element without its `<script>` tag, for sites that load the script elsewhere.
 fn without_script(embedding: &Embedding, root: &str) -> String {
     let element = element(embedding, root);
     element.strip_prefix(&script(root)).unwrap_or(&element).trim_start().to_owned()
 }
 
-/// A frame as MyST has it, with its caption.
+/// Renders a MyST `iframe` directive with a caption.
 fn directive(embedding: &Embedding, root: &str) -> String {
     format!(":::{{iframe}} {}\n:width: 100%\n{}\n:::\n", frame_address(embedding, root), title(embedding))
 }
 
-/// A frame below the cell of a notebook.
+/// Renders a Jupyter notebook cell that displays the iframe.
 fn cell(embedding: &Embedding, root: &str) -> String {
-    // In an address of ours there is no quote and no backslash.
+    // Our URLs contain no quotes or backslashes, so they need no escaping in Python.
     let address = frame_address(embedding, root);
     format!("from IPython.display import IFrame\nIFrame(\"{address}\", width=\"100%\", height={})\n", embedding.height)
 }
 
-/// Hugo encodes what it fills in for the place where it stands.
+/// The Hugo shortcode template. Hugo escapes the values for their context.
 const SHORTCODE: &str = "<iframe src=\"{{ .Get \"src\" }}\" title=\"{{ .Get \"title\" }}\" width=\"100%\" \
                          height=\"{{ .Get \"height\" }}\"\n  loading=\"lazy\" \
                          allow=\"clipboard-write; fullscreen\"></iframe>\n";
@@ -229,7 +229,8 @@ mod tests {
         );
     }
 
-    /// VitePress makes a component of each page: a script breaks its build, and two braces would be a piece of code.
+    /// VitePress compiles each page as a Vue component: a `<script>` breaks its build, and `{{` would start an
+    /// expression.
     #[test]
     fn vitepress_has_a_frame_without_a_script() {
         let embedding = Embedding::from_query("lab=availability&d={{a}}+99%25").0;

@@ -1,4 +1,4 @@
-//! The exam under way: one question at a time, free to move, nothing marked.
+//! The exam in progress: one question at a time, with free navigation and no feedback.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -15,7 +15,7 @@ use crate::ui::notice::notice;
 use crate::ui::rich_text::definition;
 use crate::ui::widgets::nothing;
 
-/// The desk. The sitting fits the paper.
+/// Renders the current question, the timer and the navigation. `attempt` must match `questions`.
 pub fn desk(blueprint: &Blueprint, paper: &Paper, sitting: &Sitting, handle: &SittingHandle) -> Html {
     let left_ms = sitting.clock.left_ms(blueprint.limit_ms());
     let Some((item, answer)) = paper.items.get(sitting.at).zip(sitting.answers.get(sitting.at)) else {
@@ -64,7 +64,7 @@ fn not_kept(handle: &SittingHandle) -> Html {
     notice("This browser keeps nothing here, or has no room", why)
 }
 
-/// What is to be answered.
+/// Renders the input for a question's kind.
 fn question(item: &Item, answer: &Answer, at: usize, handle: &SittingHandle) -> Html {
     match &item.ask {
         Ask::Choice(order) => choice(item, order, answer, at, handle),
@@ -102,7 +102,7 @@ fn choice(item: &Item, order: &[usize], answer: &Answer, at: usize, handle: &Sit
     }
 }
 
-/// A field for a number, with how it is read: that is no mark.
+/// Renders the numeric input. The hint shows how the text was parsed, not whether it is correct.
 fn number(asked: &Asked, answer: &Answer, at: usize, handle: &SittingHandle) -> Html {
     let typed = answer.given.as_ref().and_then(Given::text).unwrap_or_default();
     let read = match asked.read(typed) {
@@ -111,7 +111,7 @@ fn number(asked: &Asked, answer: &Answer, at: usize, handle: &SittingHandle) -> 
         Err(why) => why,
     };
     let handle = handle.clone();
-    // Every keystroke counts: the time may be up before the field is left.
+    // Save on every keystroke: time may run out before the field loses focus.
     let oninput = Callback::from(move |event: InputEvent| {
         let field: HtmlInputElement = event.target_unchecked_into();
         let given = Given::typed(&field.value());
@@ -131,7 +131,7 @@ fn number(asked: &Asked, answer: &Answer, at: usize, handle: &SittingHandle) -> 
     }
 }
 
-/// The steps in the order that they have so far; moving one is an answer.
+/// Renders the steps in their current order. Moving a step counts as answering.
 fn steps(item: &Item, order: &[usize], at: usize, handle: &SittingHandle) -> Html {
     let texts: Vec<&[Inline]> = order.iter().map(|step| item.step(*step)).collect();
     let (order, handle) = (order.to_vec(), handle.clone());
@@ -144,7 +144,7 @@ fn steps(item: &Item, order: &[usize], at: usize, handle: &SittingHandle) -> Htm
     }
 }
 
-/// An answer as it is shown.
+/// Renders an answer's text.
 pub fn shown_answer(wording: &Said) -> Html {
     let step = |step: &&'static [Inline]| html! { <li>{ definition(step) }</li> };
     match wording {
@@ -191,7 +191,7 @@ fn moves(n: usize, at: usize, handle: &SittingHandle) -> Html {
     }
 }
 
-/// Every question by its number, with what was done with it.
+/// Renders a numbered button for each question, showing whether it is answered or flagged.
 fn overview(sitting: &Sitting, handle: &SittingHandle) -> Html {
     let entry = |(at, answer): (usize, &Answer)| {
         let is_answered = answer.given.is_some();
@@ -225,7 +225,7 @@ fn overview(sitting: &Sitting, handle: &SittingHandle) -> Html {
     }
 }
 
-/// Asks once more where something is open.
+/// Renders the submit section, which asks for confirmation and counts unanswered and flagged questions.
 fn hand_in(sitting: &Sitting, handle: &SittingHandle) -> Html {
     let handle = handle.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
@@ -248,13 +248,13 @@ fn hand_in(sitting: &Sitting, handle: &SittingHandle) -> Html {
     }
 }
 
-/// How much time is left, as it is seen: `12:05`.
+/// Formats the remaining time as `12:05`.
 fn clock_face(left_ms: u64) -> String {
     let seconds = left_ms.div_ceil(1_000);
     format!("{}:{:02}", seconds / 60, seconds % 60)
 }
 
-/// What a screen reader says of the time: at five minutes and at one, where the exam is longer than that.
+/// Returns the screen reader announcement at five minutes and at one minute left, if the exam is longer than that.
 fn warning(left_ms: u64, minutes: u8) -> String {
     let passed = [1_u8, 5].into_iter().find(|mark| *mark < minutes && left_ms <= u64::from(*mark) * 60_000);
     passed.map_or_else(String::new, |mark| format!("{} left", of_time(u64::from(mark) * 60_000)))

@@ -1,4 +1,4 @@
-//! The door of an exam that somebody has set: what awaits the student, and the way in. Its settings are for who set it.
+//! Landing page of a shared exam: what to expect and a Begin button. The settings stay hidden from students.
 
 use yew::prelude::*;
 
@@ -8,7 +8,7 @@ use crate::ui::format::counted;
 use crate::ui::notice::link_notes;
 use crate::ui::widgets::{button, changing, once_running};
 
-/// The door. `is_set` opens the settings.
+/// Renders the landing page. Setting `is_shared` to false opens the setup form.
 pub fn door(start: &Start, notes: &[Note], loading: Html, is_set: UseStateSetter<bool>) -> Html {
     let n = start.n_questions();
     let minutes = start.blueprint.minutes;
@@ -52,7 +52,7 @@ pub fn door(start: &Start, notes: &[Note], loading: Html, is_set: UseStateSetter
     }
 }
 
-/// What it is about. A long list of topics says less than their number.
+/// Describes the exam's topics. More than four are counted rather than listed.
 fn about(topics: &[&str]) -> String {
     match topics {
         [] => String::new(),

@@ -1,8 +1,8 @@
-//! An exam: its settings, the questions against the clock, the report.
+//! The exam page: setup, timed questions and the report.
 //!
-//! What is asked stands in the link; what was answered is kept by `keeper`. One visit shows one of four: the settings,
-//! the door of an exam that somebody else has set, the desk with a question, or the report. An exam of another link
-//! that is under way is not lost by opening a link.
+//! The query string determines the questions, and `storage` persists the answers. The page shows one of four views:
+//! `setup`, the `landing` page of a shared exam, the exam `in_progress`, or the `report`. Opening another exam's URL
+//! does not discard an exam in progress.
 
 mod in_progress;
 mod landing;
@@ -27,7 +27,6 @@ use crate::study::decks::{Status, use_deck_keeper};
 use crate::study::exam::{Blueprint, Paper, Report, Said};
 use crate::study::progress::{self, use_progress};
 
-/// The page.
 #[component]
 pub fn ExamPage() -> Html {
     let site = use_site();
@@ -42,7 +41,7 @@ pub fn ExamPage() -> Html {
     let is_read = decks.status != Status::Unread;
     let loading = use_loading(blueprint.topics.iter().map(|topic| Pack::Cards(topic)).collect());
     let is_whole = is_read && blueprint.topics.iter().all(|topic| Pack::Cards(topic).texts().is_some());
-    // What own decks hold may change while the page is open: the shelf is part of what a paper is made of.
+    // User decks can change while the page is open, so they are a dependency of the question set.
     let paper: Rc<Option<Paper>> =
         use_memo((blueprint.clone(), is_whole, decks.shelf.clone()), |(blueprint, is_whole, _)| {
             is_whole.then(|| Paper::new(blueprint))
@@ -74,7 +73,8 @@ pub fn ExamPage() -> Html {
     }
 }
 
-/// Whether the visitor came by the link of an exam. Who sets one has its link in the address, too, and goes on setting.
+/// Tracks whether the user arrived through a shared exam URL. A teacher's own edits also change the URL, but they do
+/// not count as navigation and leave the setup form open.
 #[hook]
 fn use_is_set(site: &Site) -> UseStateHandle<bool> {
     let is_named = Blueprint::is_named_by(&site.location.query);
@@ -84,15 +84,15 @@ fn use_is_set(site: &Site) -> UseStateHandle<bool> {
     is_set
 }
 
-/// The seed of an exam whose link names none: another one for each visit, and after each exam.
+/// Generates a random seed if the URL has none: a new one on each visit and after each exam.
 #[hook]
 fn use_drawn_seed(is_named: bool) -> Option<u64> {
-    // A prerendered page is the same with each build.
+    // Prerendering must be deterministic.
     let is_drawn = !is_named && browser::IS_LIVE;
     *use_memo(is_drawn, |is_drawn| is_drawn.then(browser::new_seed).flatten())
 }
 
-/// The answers are reviews as soon as they are handed in, and only then; the same ones change nothing.
+/// Records the answers as reviews once the exam is submitted, and not before. Recording them again has no effect.
 #[hook]
 fn use_reviews(blueprint: &Blueprint, paper: &Rc<Option<Paper>>, sitting: &SittingHandle) {
     let handle = use_progress();
@@ -109,7 +109,7 @@ fn use_reviews(blueprint: &Blueprint, paper: &Rc<Option<Paper>>, sitting: &Sitti
     });
 }
 
-/// Each question leads the focus to itself once it stands, and so does the report.
+/// Moves focus to each question, and to the report, after it renders.
 #[hook]
 fn use_focus(sitting: &SittingHandle) {
     let present = sitting.present.as_ref().as_ref();
@@ -122,7 +122,7 @@ fn use_focus(sitting: &SittingHandle) {
     });
 }
 
-/// Tells a page around this one each answer of an exam that was handed in.
+/// Posts each answer of a submitted exam to the host page.
 fn tell(report: &Report) {
     for (item, mark) in report.items() {
         let given = mark.given.as_ref().map(Said::plain);

@@ -1,4 +1,4 @@
-//! What came of it, to look at, to print, and to send.
+//! The exam report page, which can be printed or copied for a teacher.
 
 use wasm_bindgen::JsCast;
 use yew::platform::spawn_local;
@@ -18,10 +18,10 @@ use crate::ui::rich_text::definition;
 use crate::ui::table::{head, row, table};
 use crate::ui::widgets::{hint, nothing, once_running};
 
-/// The field for the student's name.
+/// DOM id of the student name input.
 const NAME_FIELD: &str = "exam-name";
 
-/// The report of a sitting that was handed in.
+/// Renders the report of a submitted attempt.
 pub fn report(site: &Site, blueprint: &Blueprint, report: &Report, handle: &SittingHandle) -> Html {
     let (n_right, n) = report.score();
     let percent = (100 * n_right + n / 2).checked_div(n).unwrap_or_default();
@@ -57,7 +57,7 @@ fn actions(site: &Site, blueprint: &Blueprint, report: &Report, handle: &Sitting
     });
     let on_print = Callback::from(|_: MouseEvent| browser::print());
     let (handle, write_query, query) = (handle.clone(), site.write_query.clone(), blueprint.to_open_query());
-    // The next exam asks something else.
+    // Drop the seed, so that the next exam has different questions.
     let on_leave = Callback::from(move |_: MouseEvent| {
         handle.leave();
         write_query.emit(query.clone());
@@ -78,7 +78,7 @@ fn actions(site: &Site, blueprint: &Blueprint, report: &Report, handle: &Sitting
     }
 }
 
-/// The line with the student's name, if there is one.
+/// Returns the report line with the student's name, or an empty string.
 fn named() -> String {
     let field = browser::document().and_then(|document| document.get_element_by_id(NAME_FIELD));
     let name = field.and_then(|field| field.dyn_into::<web_sys::HtmlInputElement>().ok()).map(|field| field.value());

@@ -1,4 +1,4 @@
-//! Before an exam: its settings, the link for a class, and the way in.
+//! The exam setup form: settings, a shareable URL and the Begin button.
 
 use std::rc::Rc;
 
@@ -23,12 +23,12 @@ use crate::ui::widgets::{nothing, once_running, select, status};
 const N_QUESTIONS: [u8; 8] = [5, 10, 15, 20, 30, 40, 60, 100];
 const MINUTES: [u8; 9] = [5, 10, 15, 20, 30, 45, 60, 90, 120];
 
-/// The blueprint, and what leads on from it.
+/// State shared by the setup form and the landing page.
 #[derive(Clone)]
 pub struct Start {
     pub site: Site,
     pub blueprint: Blueprint,
-    /// The same, as it is changed.
+    /// The config including edits that have not reached the URL yet.
     pub newest: Linked<Blueprint>,
     pub known: Vec<&'static Topic>,
     pub sitting: SittingHandle,
@@ -66,7 +66,7 @@ impl Start {
         }
     }
 
-    /// What to say of an exam of another link, if one is under way.
+    /// Renders a notice if an attempt at a different exam is stored.
     pub fn other(&self) -> Html {
         let Some(other) = &*self.sitting.other else { return nothing() };
         let sentence = match other.handed_in {
@@ -80,12 +80,12 @@ impl Start {
         notice("Another exam", content)
     }
 
-    /// How many questions there are, once they are there.
+    /// Returns the number of questions, or `None` while the cards are loading.
     pub fn n_questions(&self) -> Option<usize> {
         self.paper.as_ref().as_ref().map(|paper| paper.items.len())
     }
 
-    /// Begins the exam, and its clock.
+    /// Returns the callback that starts the attempt and its timer.
     pub fn on_begin(&self) -> Callback<MouseEvent> {
         let start = self.clone();
         Callback::from(move |_: MouseEvent| {
@@ -111,7 +111,7 @@ impl Start {
                     start.write(|blueprint| set(blueprint, value));
                 }
             });
-            // A link may say what is none of the usual values.
+            // The URL may contain a value that is not one of the options.
             let own = (!values.contains(&present)).then_some(present);
             let options = values.iter().copied().chain(own).map(|value| (value.to_string(), format!("{value}{unit}")));
             select(label, options.collect(), &present.to_string(), on_select)
@@ -152,7 +152,7 @@ impl PartialEq for Start {
 #[derive(Properties, PartialEq)]
 struct ExamFormProps {
     start: Start,
-    /// What stands in the place of cards that are not there yet.
+    /// Placeholder shown while the cards are loading.
     loading: Html,
 }
 
@@ -192,7 +192,7 @@ fn ExamForm(props: &ExamFormProps) -> Html {
     }
 }
 
-/// The link of an exam, to be read and taken along.
+/// Renders the exam's shareable URL.
 pub fn exam_link(site: &Site, blueprint: &Blueprint) -> Html {
     let query = blueprint.to_query();
     let address = browser::absolute(&site.href(&Route::Exam, &query));

@@ -1,4 +1,7 @@
-//! Keeps the exam under way in the browser's storage, and its clock going.
+//! Persists the exam in progress in localStorage, syncs it between tabs and runs its timer.
+//!
+//! The attempt is stored as one line-based text under the rules in `study::progress::storage`: unreadable lines are
+//! quarantined, and a text from a newer version is left untouched.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -11,19 +14,19 @@ use crate::platform::browser::{self, storage};
 use crate::study::exam::{Blueprint, Paper, Sitting};
 use crate::study::progress::storage::{Browser, EXAM, Found, Storage};
 
-/// How often the page looks at the clock, in milliseconds.
+/// Timer interval in milliseconds.
 const LOOK_MS: u32 = 1_000;
-/// How often it keeps what it saw, in looks.
+/// Number of timer ticks between saves.
 const N_LOOKS_KEPT: u64 = 5;
 
-/// The exam that is kept, and what can be done with it.
+/// Handle for reading and updating the stored exam attempt.
 #[derive(Clone)]
 pub struct SittingHandle {
-    /// That of the page's link, fitted to its questions, if one was begun.
+    /// The attempt at the exam in the URL, if one was started, aligned with the current questions.
     pub present: Rc<Option<Sitting>>,
-    /// One of another link.
+    /// An attempt at a different exam.
     pub other: Rc<Option<Sitting>>,
-    /// Why it lives only as long as the page, if it does.
+    /// False if saving failed, in which case the attempt is lost when the page closes.
     pub is_kept: bool,
     state: UseReducerDispatcher<Kept>,
     limit_ms: u64,
@@ -36,11 +39,12 @@ struct Kept {
 }
 
 thread_local! {
-    /// The last exam that the browser did not keep: who looks something up on another page comes back to it.
+    /// The last attempt that could not be saved. It survives navigation within the site, so the student can look
+    /// something up and return.
     static NOT_KEPT: RefCell<Option<Sitting>> = const { RefCell::new(None) };
 }
 
-/// Makes the next state from the newest one, which may be later than the last rendering.
+/// A reducer action. It receives the latest state, which may be newer than the last render.
 type Change = Box<dyn FnOnce(Rc<Kept>) -> Rc<Kept>>;
 
 impl Reducible for Kept {
@@ -52,17 +56,17 @@ impl Reducible for Kept {
 }
 
 impl SittingHandle {
-    /// Begins an exam, in place of any other.
+    /// Starts an attempt, replacing any other.
     pub fn begin(&self, sitting: Sitting) {
         self.state.dispatch(Box::new(move |_| Rc::new(kept(sitting))));
     }
 
-    /// Changes the answers, as long as there is time.
+    /// Applies `change` to the attempt, unless it has been submitted or time is up.
     pub fn change(&self, change: impl FnOnce(&mut Sitting) + 'static) {
         let (now, limit_ms) = (browser::moment().at, self.limit_ms);
         let fitted = (*self.present).clone();
         self.state.dispatch(Box::new(move |state| {
-            // The answers of the newest state may be later than the last rendering; they fit the questions by that.
+            // The latest answers may be newer than the last render. Use them if they refer to the same questions.
             let newest = state.sitting.clone().zip(fitted.clone());
             let Some((newest, fitted)) = newest else { return state };
             let answers = if newest.paper == fitted.paper { newest.answers.clone() } else { fitted.answers };
@@ -74,13 +78,12 @@ impl SittingHandle {
         }));
     }
 
-    /// Hands the exam in.
     pub fn hand_in(&self) {
         let now = browser::moment().at;
         self.change(move |sitting| sitting.handed_in = Some(now));
     }
 
-    /// Forgets the exam and its report.
+    /// Deletes the attempt and its report.
     pub fn leave(&self) {
         self.state.dispatch(Box::new(|_| {
             NOT_KEPT.take();
@@ -94,7 +97,7 @@ impl SittingHandle {
     }
 }
 
-/// Two handles are equal where they show the same.
+/// Handles are equal if they render the same.
 impl PartialEq for SittingHandle {
     fn eq(&self, other: &Self) -> bool {
         self.present == other.present && self.other == other.other && self.is_kept == other.is_kept
@@ -107,14 +110,14 @@ fn kept(sitting: Sitting) -> Kept {
     Kept { sitting: Some(sitting), is_kept: written.is_some() }
 }
 
-/// The exam that the storage holds, if it holds one, and what else is there; none where it is blocked.
+/// Reads the stored attempt, if any, and the state of its storage keys. Returns `None` if storage is blocked.
 fn read(storage: &dyn Storage) -> Option<(Option<Sitting>, Found)> {
     let mut sitting = None;
     let found = EXAM.take(&EXAM.texts(storage).ok()?, &mut |text| {
         let read = Sitting::parse(text);
         let known = read.as_ref().map(Sitting::to_text).unwrap_or_default();
         sitting = read.or(sitting.take());
-        // What it would not write again is damaged.
+        // A line that does not round-trip is corrupt.
         let damaged = text.lines().filter(|line| !line.is_empty() && known.lines().all(|known| known != *line));
         match Sitting::later_version(text) {
             Some(version) => Err(version),
@@ -122,13 +125,14 @@ fn read(storage: &dyn Storage) -> Option<(Option<Sitting>, Found)> {
         }
     });
     if found.is_untidy() {
-        // Said at once, not when the next exam would take its place. Without room the text stays as it is.
+        // Quarantine now, so that the user is told before the next exam overwrites the text. If storage is full, it
+        // stays as it is.
         let _ = EXAM.keep(storage, &found, &sitting.as_ref().map(Sitting::to_text).unwrap_or_default());
     }
     Some((sitting, found))
 }
 
-/// The exam of a link, read when the page has been drawn; `paper` are its questions, once they are there.
+/// Loads the attempt for `config` after the first render. `questions` is `None` until the cards have loaded.
 #[hook]
 pub fn use_sitting(blueprint: &Blueprint, paper: Rc<Option<Paper>>) -> SittingHandle {
     let state = use_reducer(|| {
@@ -141,7 +145,7 @@ pub fn use_sitting(blueprint: &Blueprint, paper: Rc<Option<Paper>>) -> SittingHa
         use_effect_with((), move |()| {
             let refresh = move || {
                 dispatcher.dispatch(Box::new(|state| match read(&Browser) {
-                    // Another tab may be further; this one may have more than could be kept.
+                    // Another tab may be ahead. But if this tab has unsaved answers, keep them.
                     Some((Some(sitting), _)) if state.is_kept => Rc::new(Kept { sitting: Some(sitting), ..*state }),
                     _ => state,
                 }));
@@ -168,14 +172,14 @@ pub fn use_sitting(blueprint: &Blueprint, paper: Rc<Option<Paper>>) -> SittingHa
     }
 }
 
-/// Looks at the clock while the exam is going on.
+/// Runs the timer while the exam is in progress.
 #[hook]
 fn use_clock(is_going: bool, limit_ms: u64, state: UseReducerDispatcher<Kept>) {
     use_effect_with((is_going, limit_ms), move |(is_going, limit_ms)| {
         let limit_ms = *limit_ms;
         let look = move || state.dispatch(Box::new(move |state| looked(&state, browser::moment().at, limit_ms)));
         let clock = is_going.then(|| {
-            // An exam whose time was up while the page was closed ends at once.
+            // Tick immediately, in case time ran out while the page was closed.
             look();
             Interval::new(LOOK_MS, look)
         });
@@ -183,7 +187,7 @@ fn use_clock(is_going: bool, limit_ms: u64, state: UseReducerDispatcher<Kept>) {
     });
 }
 
-/// The exam after a look at the clock, which is kept now and then, and at the end.
+/// Advances the attempt's clock. Saves it every few ticks, and when time runs out.
 fn looked(state: &Kept, now: u64, limit_ms: u64) -> Rc<Kept> {
     let Some(before) = &state.sitting else { return Rc::new(state.clone()) };
     let sitting = before.clone().at_time(now, limit_ms);

@@ -1,7 +1,7 @@
-//! The picture at a time.
+//! Renders the home page demo at a given time as SVG.
 //!
-//! Square cards are values: solid for the newest, hollow and dashed for an older one. Round marks are words. The jagged
-//! line is the one sign for what breaks. So nothing is told by colour alone.
+//! Square cards are values: solid for the latest, hollow and dashed for a stale one. Circles are messages without a
+//! value, and a jagged line marks the partition. Nothing relies on colour alone.
 
 use std::f64::consts::PI;
 use std::rc::Rc;
@@ -14,22 +14,21 @@ use super::scenario::{Hop, Person, Plan, SERVERS, Scenario, Word};
 use crate::viz::avatar::{Mood, face};
 
 const NAMES: [&str; SERVERS as usize] = ["A", "B", "C"];
-/// Where on a cable a cut lies.
+/// Position of the partition along its link, from 0 to 1.
 const BREAK: f64 = 0.6;
-/// How long an answer stays to be seen at its end, and a lost message takes to fall.
+/// How long a reply stays visible after it arrives, and how long a lost message takes to fall.
 const LINGER: Tick = Tick(2_500);
 
-/// What a picture shows.
 #[derive(Properties, Clone, PartialEq)]
 pub struct PictureProps {
     pub plan: Rc<Plan>,
     pub at: Tick,
-    /// What a press on the cable from Ana to C does, if it can be cut.
+    /// Called when the link from Ana to C is clicked; `None` if it cannot be partitioned.
     #[prop_or_default]
     pub on_cut: Option<Callback<()>>,
 }
 
-/// The picture in both arrangements, of which the page shows the one that fits.
+/// Renders both layouts. CSS shows the one that fits.
 #[component]
 pub fn Picture(props: &PictureProps) -> Html {
     let picture = |layout, class| {
@@ -49,7 +48,7 @@ pub fn Picture(props: &PictureProps) -> Html {
     html! { <>{ picture(Layout::Wide, "people-picture wide") }{ picture(Layout::Tall, "people-picture tall") }</> }
 }
 
-/// A moment of a plan in an arrangement.
+/// One instant of the demo in one layout.
 struct Frame<'a> {
     plan: &'a Plan,
     at: Tick,
@@ -81,7 +80,7 @@ impl Frame<'_> {
         html! { <g>{ for all.map(cable) }</g> }
     }
 
-    /// The scissors on the cable that can be cut.
+    /// Renders the scissors on the link that can be partitioned.
     fn snip(&self, on_cut: Option<Callback<()>>) -> Html {
         let Some(on_cut) = on_cut else { return Html::default() };
         let at = along(self.layout.cable(Person::Ana, SERVERS - 1), BREAK);
@@ -132,7 +131,7 @@ impl Frame<'_> {
         let trail = html! { <path {class} pathLength="100" stroke-dasharray={inked} d={curve(path)} /> };
         let size = 30.0 * self.layout.scale();
         if hop.is_lost && self.at > ends {
-            // It falls beside the break and stays there, so that the cause can still be seen.
+            // The message stays next to the partition, so that the cause remains visible.
             let fallen = ((self.at.0 - ends.0) as f64 / LINGER.0 as f64).min(1.0).powi(2);
             let (dx, dy) = if self.layout == Layout::Wide { (-30.0, 46.0) } else { (34.0, -14.0) };
             (x, y) = (x + dx * fallen, y + dy * fallen);
@@ -206,7 +205,7 @@ impl Frame<'_> {
         }
     }
 
-    /// What somebody says: words, perhaps with a value behind them, and a second line where something is wrong.
+    /// Renders a speech bubble: text, an optional value, and a second line for an anomaly.
     fn bubble(
         &self,
         who: Person,
@@ -252,7 +251,7 @@ impl Frame<'_> {
     }
 }
 
-/// A value.
+/// Renders a value card.
 fn card(at: Point, value: i64, is_newest: bool, size: f64) -> Html {
     let half = size / 2.0;
     html! {
@@ -264,7 +263,7 @@ fn card(at: Point, value: i64, is_newest: bool, size: f64) -> Html {
     }
 }
 
-/// What is broken.
+/// Renders the jagged line that marks a fault.
 fn crack((x, y): Point, scale: f64, turn: f64) -> Html {
     html! {
         <g class="crack" transform={format!("translate({x:.1} {y:.1}) rotate({turn:.0}) scale({scale})")}>

@@ -1,11 +1,11 @@
-//! Where people, servers and cables stand: beside each other, or one above the other on a phone.
+//! Positions of the demo's clients, servers and links, in a wide layout and a tall one for phones.
 
 use super::scenario::{Person, SERVERS};
 
-/// A point of the picture.
+/// A point in SVG units.
 pub type Point = (f64, f64);
 
-/// The arrangement.
+/// The demo's two layouts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Layout {
     Wide,
@@ -13,7 +13,7 @@ pub enum Layout {
     Tall,
 }
 
-/// A server's box, by its middle.
+/// A rectangle, given by its centre and size.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Place {
     pub at: Point,
@@ -21,7 +21,7 @@ pub struct Place {
 }
 
 impl Layout {
-    /// Width and height of the picture.
+    /// Returns the width and height of the drawing.
     pub fn size(self) -> Point {
         match self {
             Layout::Wide => (900.0, 548.0),
@@ -29,7 +29,7 @@ impl Layout {
         }
     }
 
-    /// How large people and messages are drawn.
+    /// Returns the scale of avatars and messages.
     pub fn scale(self) -> f64 {
         match self {
             Layout::Wide => 1.12,
@@ -46,7 +46,7 @@ impl Layout {
         }
     }
 
-    /// Where somebody's cables begin.
+    /// Returns the point at which a client's links begin.
     pub fn port(self, who: Person) -> Point {
         match (self, who) {
             (Layout::Wide, Person::Ana) => (160.0, 286.0),
@@ -56,7 +56,7 @@ impl Layout {
         }
     }
 
-    /// Where somebody's speech bubble stands: its corner and its size.
+    /// Returns the corner and size of a client's speech bubble.
     pub fn bubble(self, who: Person) -> (Point, Point) {
         match (self, who) {
             (Layout::Wide, Person::Ana) => ((14.0, 158.0), (164.0, 62.0)),
@@ -74,7 +74,7 @@ impl Layout {
         }
     }
 
-    /// The cable from a person to a server: a curve by its two ends and what bends it.
+    /// Returns the link from a client to a server as a cubic Bézier curve.
     pub fn cable(self, who: Person, server: u8) -> [Point; 4] {
         let (Place { at: (x, y), size: (width, height) }, (port_x, port_y)) = (self.server(server), self.port(who));
         let side = if who == Person::Ana { -0.5 } else { 0.5 };
@@ -93,7 +93,7 @@ impl Layout {
     }
 }
 
-/// A point of a cable, from 0 at the person to 1 at the server.
+/// Evaluates a link's Bézier curve, from 0 at the client to 1 at the server.
 pub fn along([a, b, c, d]: [Point; 4], k: f64) -> Point {
     let q = 1.0 - k;
     let mix = |a, b, c, d| q * q * q * a + 3.0 * q * q * k * b + 3.0 * q * k * k * c + k * k * k * d;

@@ -1,10 +1,10 @@
-//! A run as a picture with people: Ana writes, Ben reads, and servers keep copies of one value.
+//! The home page demo: Ana writes and Ben reads one value that three servers replicate.
 //!
-//! A [`Plan`] is what happened between them, taken from a run of the simulator; [`Picture`] draws it at a time, and
-//! `ui::play::time` lets the time pass. Drawing is pure, so the first frame stands in the page's HTML.
+//! A [`DemoRun`] is extracted from a simulator run, and [`DemoView`] draws it at a given time. Drawing is pure, so the
+//! first frame is prerendered.
 //!
-//! The picture folds the coordinator into its client: who asks three servers is drawn with a cable to each. For that
-//! the coordinators are two replicas that keep no copy themselves, one beside each person, so that nothing is made up.
+//! Each client is drawn with its own link to every server. To make that true of the simulation, each client has a
+//! coordinator that stores no data and is drawn as part of the client.
 
 mod draw;
 mod layout;

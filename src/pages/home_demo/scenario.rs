@@ -1,4 +1,4 @@
-//! What happens between Ana, Ben and the servers, read off a run.
+//! Simulates the home page demo's stale-read scenario and extracts its messages and values.
 
 use faultline_model::history::{Outcome, Value};
 use faultline_model::ids::Endpoint;
@@ -11,41 +11,41 @@ use faultline_model::world::{Setup, run};
 
 /// The servers, `A`, `B` and `C`.
 pub const SERVERS: u8 = 3;
-/// Who coordinates for Ana and for Ben.
+/// The coordinators of Ana and Ben.
 const COORDINATORS: [u8; 2] = [SERVERS, SERVERS + 1];
-/// When the story begins: Ana writes. Before that everybody gets the old value.
+/// The time of Ana's write. Before it, every server receives the old value.
 const BEGIN: Tick = Tick(100_000);
 
-/// What is chosen.
+/// The user's choices in the demo.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Scenario {
-    /// Whether the cable between Ana and C is cut, a moment after she has written.
+    /// Whether the link between Ana and C is partitioned just after she writes.
     pub is_cut: bool,
-    /// How many replies Ben waits for.
+    /// The read quorum.
     pub r: u8,
 }
 
-/// Who asks.
+/// A client of the demo.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Person {
     Ana,
     Ben,
 }
 
-/// What a message is.
+/// The type and payload of a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Word {
-    /// This value is to be kept.
+    /// A request to store this value.
     Write(i64),
-    /// It is kept.
+    /// A write acknowledgement.
     Saved,
-    /// What is it?
+    /// A read request.
     Ask,
-    /// It is this.
+    /// The reply to a read.
     Reply(i64),
 }
 
-/// A message between a person and a server.
+/// A message between a client and a server.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Hop {
     pub who: Person,
@@ -56,35 +56,35 @@ pub struct Hop {
     pub is_lost: bool,
 }
 
-/// All that the picture shows.
+/// Everything that the demo displays.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Plan {
     pub scenario: Scenario,
     pub hops: Vec<Hop>,
-    /// For each server what it holds from when on.
+    /// Each server's values, with the time at which each was stored.
     held: Vec<Vec<(Tick, i64)>>,
-    /// When Ana was told that her value is saved.
+    /// When Ana's write was acknowledged.
     pub saved: Option<Tick>,
-    /// When Ben asked.
+    /// When Ben's read began.
     pub asked: Tick,
-    /// What Ben got, and when.
+    /// When Ben's read returned, and its value.
     pub got: Option<(Tick, i64)>,
     pub end: Tick,
 }
 
 impl Scenario {
-    /// When the cable is cut.
+    /// When the link is partitioned.
     pub const CUT: Tick = Tick(6_000);
 
     fn steps(self) -> String {
         let cut = if self.is_cut { "106 partition r3 | r2;" } else { "" };
-        // Ben sits beside C: the others take longer to answer him.
+        // Ben is close to C, so the others take longer to reply.
         format!("0 write c0 r3 x=1;100 write c0 r3 x=2;{cut}150 slow r0 9;150 slow r1 5;150 read c1 r4 x")
     }
 }
 
 impl Plan {
-    /// Runs a scenario.
+    /// Simulates the scenario.
     pub fn of(scenario: Scenario) -> Plan {
         let protocol = Leaderless { spares: 2, timeout: Tick(500_000), ..Leaderless::new(SERVERS, scenario.r, 2) };
         let latency = faultline_model::maths::latency::Latency::Uniform { min: Tick(10_000), max: Tick(15_000) };
@@ -140,24 +140,24 @@ impl Plan {
         Plan { scenario, hops, held, saved, asked, got, end }
     }
 
-    /// What a server holds at a time.
+    /// Returns a server's value at `at`.
     pub fn value(&self, server: u8, at: Tick) -> i64 {
         let held = self.held[usize::from(server)].iter().filter(|(from, _)| *from <= at);
         held.map(|(_, value)| *value).max().unwrap_or_default()
     }
 
-    /// The newest value that any server holds at a time.
+    /// Returns the newest value on any server at `at`.
     pub fn newest(&self, at: Tick) -> i64 {
         (0..SERVERS).map(|server| self.value(server, at)).max().unwrap_or_default()
     }
 
-    /// Whether Ben was told an old value, though a newer one had been saved before he asked.
+    /// Returns whether Ben's read was stale.
     pub fn is_stale(&self) -> bool {
         let newest = self.newest(self.asked);
         self.saved.is_some_and(|at| at < self.asked) && self.got.is_some_and(|(_, value)| value < newest)
     }
 
-    /// The picture in words.
+    /// Returns the text alternative of the drawing at `at`.
     pub fn sentence(&self, at: Tick) -> String {
         let names = ["A", "B", "C"].iter().zip(0..);
         let servers = names.map(|(name, server)| format!("Server {name} holds {}.", self.value(server, at)));
@@ -175,7 +175,7 @@ impl Plan {
     }
 }
 
-/// The time since the story began; what came before counts as its beginning.
+/// Converts to time since [`BEGIN`], saturating at zero.
 fn since(at: Tick) -> Tick {
     Tick(at.0.saturating_sub(BEGIN.0))
 }
@@ -184,7 +184,7 @@ fn number(versions: &[Version]) -> i64 {
     Value::number(versions.first().map(|version| &version.value))
 }
 
-/// Of Ben's questions and their replies the first `r` that were answered: the others go their way, and change nothing.
+/// Keeps only the first `r` of Ben's requests to be answered, and their replies. The others do not affect the result.
 fn keep_what_counted(hops: &mut Vec<Hop>, r: u8) {
     let mut replies: Vec<(Tick, u8)> = Vec::new();
     for hop in hops.iter().filter(|hop| matches!(hop.word, Word::Reply(_)) && !hop.is_lost) {

@@ -1,4 +1,5 @@
-//! The first thing that a visitor breaks: a cable, on the home page. Three steps, each a run of the simulator.
+//! The home page demo: the visitor cuts a network link and sees a stale read. Each of its three steps is a simulator
+//! run.
 
 use std::rc::Rc;
 
@@ -11,17 +12,17 @@ use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::viz::playback::tween::use_time;
 
-/// How long before Ben asks the last step begins.
+/// How long before Ben's read the last step starts playing.
 const BEFORE_BEN: Tick = Tick(2_000);
 
-/// How far the visitor is.
+/// The demo's current step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Step {
-    /// Ana's messages hang in the air.
+    /// Paused with Ana's write in flight and all links up.
     Whole,
-    /// The cable to C is cut, and Ben asks one server.
+    /// The link to C is cut, and Ben reads from one replica.
     Cut,
-    /// He asks two.
+    /// Ben reads from two replicas.
     Both,
 }
 
@@ -30,7 +31,7 @@ impl Step {
         Scenario { is_cut: self != Step::Whole, r: if self == Step::Both { 2 } else { 1 } }
     }
 
-    /// What is to be seen, and what comes of it once Ben has his answer. The tests hold it against the runs.
+    /// Returns the captions before and after Ben's read completes. A test checks them against the runs.
     fn sentences(self) -> [&'static str; 2] {
         match self {
             Step::Whole => ["Three servers keep a copy each. Cut one cable before Ana’s 2 arrives.", ""],
@@ -46,7 +47,7 @@ impl Step {
     }
 }
 
-/// The figure with its sentence and its button.
+/// The demo's visualisation, caption and buttons.
 #[component]
 pub fn FirstBreak() -> Html {
     let step = use_state(|| Step::Whole);

@@ -1,8 +1,8 @@
-//! The evening before an interview: guess what happens, watch the run, say the answer aloud, and compare it with ours.
+//! Interview preparation ("Interview tonight"): predict a run, watch it, answer aloud and compare with a model answer.
 //!
-//! Everything is in one window. `evening` knows what comes next, `turn` shows a question, `scene` its run, and `end`
-//! what went well, with all answers on one page. The link may name a question (`?card=interview-quorum`), or that page
-//! (`?page=answers`). What was done is kept in this tab, so that a reload goes on where it stopped.
+//! Everything fits in one window. `session` tracks progress, `question` renders a question, `run_view` its run, and
+//! `summary` the results and the answer sheet. The query string can select a question (`?card=interview-quorum`) or the
+//! answer sheet (`?page=answers`). Progress is saved in sessionStorage, so a reload resumes where it stopped.
 
 mod question;
 mod run_view;
@@ -23,10 +23,10 @@ use crate::platform::route::Route;
 use crate::ui::format::counted;
 
 const KEY: &str = "faultline.tonight";
-/// What a link says to open the page with all answers.
+/// Value of `page=` that opens the answer sheet.
 const ANSWERS: &str = "answers";
 
-/// The questions, each with its card.
+/// The interview questions and their cards, in parallel slices.
 #[derive(Clone, Copy, PartialEq)]
 pub struct Questions {
     cards: &'static [Card],
@@ -44,7 +44,6 @@ pub struct TonightProps {
     pub texts: &'static Texts,
 }
 
-/// The page.
 #[component]
 pub fn Tonight(props: &TonightProps) -> Html {
     let questions = Questions { cards: &props.texts.cards, asked: &props.texts.asked };
@@ -60,7 +59,7 @@ pub fn Tonight(props: &TonightProps) -> Html {
             if let Some(at) = questions.cards.iter().position(|card| card.id == *id) {
                 evening.set(kept.at_question(at));
             } else if let Some(topic) = content::topic_of_card(id) {
-                // A question of an earlier release is a card still.
+                // A question from an earlier release still exists as a card.
                 go.emit(Location { route: Route::TopicCards(topic), query: card_query(id) });
             }
         });
@@ -81,7 +80,7 @@ pub fn Tonight(props: &TonightProps) -> Html {
     };
     let is_answers = page.as_deref() == Some(ANSWERS);
     let turn = evening.turn().filter(|_| !is_answers);
-    // Each question, the end and the answers begin with their heading.
+    // Move focus to the heading of each question, the summary and the answer sheet.
     let place = (is_answers, evening.at, evening.is_first);
     let seen = use_mut_ref(|| place);
     use_effect_with(place, move |place| {
@@ -116,7 +115,7 @@ pub fn Tonight(props: &TonightProps) -> Html {
     }
 }
 
-/// How far the round is, and about how long it still takes.
+/// Renders the round's progress and estimated remaining time.
 fn beads(evening: &Evening) -> Html {
     let n = evening.turns.len();
     let bead = |at: usize| {

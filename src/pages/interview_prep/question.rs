@@ -1,4 +1,4 @@
-//! One question: the guess, the run, the answer aloud, ours, and how it went.
+//! One interview question: predict, watch the run, answer aloud, then self-grade against the model answer.
 
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
@@ -16,10 +16,10 @@ use crate::ui::flashcard::choice_text;
 use crate::ui::flashcard::shortcuts::{Key, pressed};
 use crate::ui::rich_text::rich_text;
 
-/// For how long one speaks, in milliseconds.
+/// Time allowed for the spoken answer, in milliseconds.
 const SPEAK_MS: u32 = 30_000;
 
-/// How far the reader is.
+/// The current phase of a question.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Phase {
     Guess,
@@ -36,11 +36,11 @@ pub struct QuestionProps {
     pub on_change: Callback<Evening>,
 }
 
-/// What can be done with a question.
+/// State shared by a question's event handlers.
 #[derive(Clone)]
 struct Desk {
     card: &'static Card,
-    /// The choices in the shown order: 0 is what happens.
+    /// Choice indices in display order. Index 0 is the correct answer.
     order: Vec<usize>,
     phase: UseStateHandle<Phase>,
     chosen: UseStateHandle<Option<usize>>,
@@ -49,7 +49,7 @@ struct Desk {
 }
 
 impl Desk {
-    /// One guess, then the run.
+    /// Records the prediction and starts the run. Only the first prediction counts.
     fn guess(&self, shown: usize) {
         if *self.phase != Phase::Guess {
             return;
@@ -64,7 +64,7 @@ impl Desk {
         self.chosen.set(Some(shown));
         self.phase.set(Phase::Run);
         self.on_change.emit(evening);
-        // The button that was pressed is one no more.
+        // The focused button has just been disabled.
         browser::focus("h1");
     }
 
@@ -85,7 +85,6 @@ impl Desk {
     }
 }
 
-/// The question.
 #[component]
 pub fn Question(props: &QuestionProps) -> Html {
     let Turn { question, is_whole } = props.turn;
@@ -111,7 +110,7 @@ pub fn Question(props: &QuestionProps) -> Html {
         });
     }
     use_effect_with((), |()| {
-        // A click beside all controls leaves the focus nowhere, and keys work where it is.
+        // Clicking outside any control drops the focus, which the keyboard shortcuts need.
         let document = browser::document().expect("effects run in a browser");
         browser::focus_if_lost("h1");
         let listener = EventListener::new(&document, "click", |_| browser::focus_if_idle("h1"));
@@ -201,7 +200,7 @@ pub fn Question(props: &QuestionProps) -> Html {
     }
 }
 
-/// The choices; after the run, only what happened and what was guessed.
+/// Renders the choices. After the run, only the correct and the chosen one remain.
 fn offered(desk: &Desk) -> Html {
     let is_over = matches!(*desk.phase, Phase::Say | Phase::Ours);
     let one = |(at, place): (usize, &usize)| {
@@ -224,7 +223,7 @@ fn offered(desk: &Desk) -> Html {
     html! { <ul class="offers" aria-label="Choices">{ for desk.order.iter().enumerate().map(one) }</ul> }
 }
 
-/// Whether the guess was right, and why.
+/// Renders whether the prediction was right, and the explanation.
 fn why(desk: &Desk) -> Html {
     let Some(chosen) = *desk.chosen else { return html! {} };
     let verdict = if desk.order[chosen] == 0 { "Yes." } else { "Not this time." };

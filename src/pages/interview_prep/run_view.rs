@@ -1,4 +1,5 @@
-//! The run beside a question. It stands where the question is asked, and plays to the moment that answers it.
+//! The run shown next to an interview question. It pauses where the question applies, then plays until the answer is
+//! visible.
 
 use faultline_model::tick::Tick;
 use yew::prelude::*;
@@ -11,14 +12,14 @@ use crate::ui::lazy::use_drawn;
 use crate::ui::viewport::Room;
 use crate::viz::playback::tween::use_time;
 
-/// How far the reader is with the run.
+/// The part of the run that is displayed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Shows {
-    /// What is asked about.
+    /// Paused at the state that the question asks about.
     Question,
-    /// The run, from its beginning.
+    /// Playing from the beginning.
     Run,
-    /// Its end.
+    /// Paused at the end.
     Answer,
 }
 
@@ -27,11 +28,10 @@ pub struct SceneProps {
     pub card: &'static Card,
     pub asked: &'static Asked,
     pub shows: Shows,
-    /// Hears that the run has come to its answer.
+    /// Called when playback reaches the answer.
     pub on_answer: Callback<()>,
 }
 
-/// The picture.
 #[component]
 pub fn Scene(props: &SceneProps) -> Html {
     let SceneProps { card, asked, shows, .. } = *props;
@@ -50,7 +50,7 @@ pub fn Scene(props: &SceneProps) -> Html {
             Shows::Run | Shows::Answer => time.play_briefly(from, until),
         });
     }
-    // A run that does not move shows its answer at once.
+    // A static visualisation shows its answer immediately.
     let has_come = shows == Shows::Run && time.at >= until && (until == Tick::ZERO || !time.is_playing());
     {
         let on_answer = props.on_answer.clone();

@@ -1,37 +1,36 @@
-//! What became of each question this evening, and what comes next. No clock and no component.
+//! State of an interview preparation session: each question's result and what comes next. Pure, with no clock or UI.
 //!
-//! A question went well if the guess was right and the answer was said. After the last one, those that did not go well
-//! come once more: the whole question after a wrong guess, else only the speaking.
+//! A question is passed if both the prediction and the spoken answer were right. After the last question, the others
+//! are repeated: in full after a wrong prediction, otherwise only the spoken answer.
 
-/// How long a whole question takes, and how long the speaking alone, in seconds.
+/// Estimated seconds for a full question, and for its spoken answer alone.
 const WHOLE_S: usize = 100;
 const ALOUD_S: usize = 45;
 
-/// What became of a question; none as long as it was not asked.
+/// Result of one question. Each field is `None` until that part has been answered.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Marks {
     pub is_guessed: Option<bool>,
     pub is_said: Option<bool>,
 }
 
-/// A question whose turn comes.
+/// A question queued in the current round.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Turn {
-    /// Its place among all.
+    /// Index into the list of all questions.
     pub question: usize,
-    /// Whether it is asked from the guess on, and not only to be said aloud.
+    /// Whether it includes the prediction, rather than only the spoken answer.
     pub is_whole: bool,
 }
 
-/// The evening so far.
+/// Progress through the interview questions.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Evening {
     pub marks: Vec<Marks>,
-    /// What is asked in this round.
+    /// The questions of this round.
     pub turns: Vec<Turn>,
-    /// Which of them is asked; behind the last one the round has ended.
+    /// Index of the current question in `queue`. Past the end once the round is over.
     pub at: usize,
-    /// Whether this is the first round.
     pub is_first: bool,
 }
 
@@ -42,7 +41,7 @@ impl Marks {
 }
 
 impl Evening {
-    /// The first round of so many questions, which begins at the first that was not done yet.
+    /// Restores a session of `n` questions from `saved`, resuming the first round at the first unanswered question.
     pub fn new(n: usize, kept: &str) -> Evening {
         let mark = |letter: Option<char>| match letter {
             Some('y') => Some(true),
@@ -60,7 +59,7 @@ impl Evening {
         Evening { marks, turns, at, is_first: true }
     }
 
-    /// As this tab keeps it: two letters a question.
+    /// Serialises the results for sessionStorage, with two characters per question.
     pub fn to_text(&self) -> String {
         let letter = |mark: Option<bool>| match mark {
             Some(true) => 'y',
@@ -71,55 +70,55 @@ impl Evening {
         pairs.collect::<Vec<_>>().join(" ")
     }
 
-    /// The question whose turn it is.
+    /// Returns the current question, or `None` once the round is over.
     pub fn turn(&self) -> Option<Turn> {
         self.turns.get(self.at).copied()
     }
 
-    /// The same evening at another question.
+    /// Jumps to another question.
     #[must_use]
     pub fn at_question(mut self, question: usize) -> Evening {
         self.at = question;
         self
     }
 
-    /// Keeps whether the guess was right.
+    /// Records whether the prediction was right.
     pub fn guess(&mut self, is_right: bool) {
         if let Some(turn) = self.turn() {
             self.marks[turn.question].is_guessed = Some(is_right);
         }
     }
 
-    /// Keeps whether the answer was said, and goes on.
+    /// Records the self-graded spoken answer and advances to the next question.
     pub fn say(&mut self, is_said: bool) {
         if let Some(turn) = self.turn() {
             let marks = &mut self.marks[turn.question];
-            // A link that leads to a later question leaves the others for the end.
+            // A prediction that was skipped counts as wrong, so it is repeated at the end.
             marks.is_guessed = marks.is_guessed.or(Some(false));
             marks.is_said = Some(is_said);
             self.at += 1;
         }
     }
 
-    /// What did not go well, each as it comes once more.
+    /// Returns the questions to repeat.
     pub fn missed(&self) -> Vec<Turn> {
         let missed = self.marks.iter().enumerate().filter(|(_, marks)| !marks.went_well());
         missed.map(|(question, marks)| Turn { question, is_whole: marks.is_guessed != Some(true) }).collect()
     }
 
-    /// Asks what did not go well once more.
+    /// Starts a new round with the missed questions.
     #[must_use]
     pub fn again(self) -> Evening {
         Evening { turns: self.missed(), at: 0, is_first: false, ..self }
     }
 
-    /// The minutes that the rest of this round takes.
+    /// Estimates the minutes left in this round.
     pub fn minutes_left(&self) -> usize {
         minutes(&self.turns[self.at.min(self.turns.len())..])
     }
 }
 
-/// The minutes that some questions take, at least one.
+/// Estimates the minutes that some questions take. The minimum is one.
 pub fn minutes(turns: &[Turn]) -> usize {
     let seconds: usize = turns.iter().map(|turn| if turn.is_whole { WHOLE_S } else { ALOUD_S }).sum();
     ((seconds + 30) / 60).max(1)

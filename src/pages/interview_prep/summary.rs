@@ -1,5 +1,5 @@
-//! The end of a round: what went well, and what comes once more. And all answers on one page, to read on the way, to
-//! test oneself, and to print.
+//! The summary after a round, and the answer sheet: all model answers on one page, for reading, self-testing and
+//! printing.
 
 use yew::prelude::*;
 
@@ -10,7 +10,7 @@ use crate::platform::browser;
 use crate::ui::format::counted;
 use crate::ui::rich_text::rich_text;
 
-/// What went well.
+/// Renders the round's results and the questions to repeat.
 pub fn end(questions: Questions, evening: &Evening, change: &Callback<Evening>, on_answers: &Callback<()>) -> Html {
     let (n, missed) = (questions.len(), evening.missed());
     let name = |question: usize| questions.asked[question].name.as_str();
@@ -71,7 +71,7 @@ pub fn end(questions: Questions, evening: &Evening, change: &Callback<Evening>, 
     }
 }
 
-/// All answers.
+/// Renders the answer sheet.
 pub fn answers(questions: Questions) -> Html {
     html! { <Answers {questions} /> }
 }
@@ -84,7 +84,7 @@ struct AnswersProps {
 #[component]
 fn Answers(props: &AnswersProps) -> Html {
     let n = props.questions.len();
-    // None covers nothing; else those that were uncovered since.
+    // `None` shows all answers. `Some` hides all except the listed ones.
     let covered = use_state(|| None::<Vec<usize>>);
     let cover = {
         let covered = covered.clone();

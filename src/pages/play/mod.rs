@@ -1,7 +1,8 @@
-//! A run of the reader's own: what a Rust program recorded with `faultline-model`, played message by message.
+//! Run file player: replays a run that the user's Rust program recorded with `faultline-model`.
 //!
-//! The file is opened here, or `faultline play FILE` gives it to this page. It holds the run itself
-//! ([`Recorded`](faultline_model::recorded::Recorded)), so nothing here knows the protocol. Nothing is sent anywhere.
+//! The user opens the file here, or `faultline play FILE` serves it to this page. The file contains the whole run
+//! ([`Recorded`](faultline_model::recorded::Recorded)), so the page needs no knowledge of the protocol. Nothing is
+//! uploaded.
 
 use std::rc::Rc;
 
@@ -27,16 +28,16 @@ use crate::viz::playback::controls::{caption, timeline};
 use crate::viz::playback::trace_index::Film;
 use crate::viz::playback::use_playhead;
 
-/// A stale read, as a program of the reader's would have recorded it.
+/// An example run file that shows a stale read.
 const EXAMPLE: &str = include_str!("example.run");
-/// The largest file that is read, in bytes.
+/// Maximum file size in bytes.
 const BYTES_MAX: f64 = 20_000_000.0;
 
-/// Where it is written how to record a run.
+/// Code sample that shows how to record a run.
 const HOW: &str = "let recorded = Recorded::of(&my_cluster, &setup);
 std::fs::write(\"my.run\", recorded.to_text())?;";
 
-/// A run that is shown.
+/// The run being displayed.
 #[derive(Clone)]
 struct OpenedRun {
     name: Rc<str>,
@@ -54,14 +55,14 @@ impl OpenedRun {
         OpenedRun::of("an example", Recorded::from_text(EXAMPLE).unwrap_or_else(|_| Recorded::empty(3, 1)))
     }
 
-    /// When the last client had an answer, or the run ended.
+    /// Returns the time of the last client response, or the end of the run if there is none.
     fn last_answer(&self) -> Tick {
         let answers = self.run.operations().iter().filter_map(|operation| operation.returned);
         answers.max().unwrap_or(self.run.end())
     }
 }
 
-/// Reads a file; what is wrong with it, as a sentence.
+/// Reads and parses a run file. The error is a message for the user.
 async fn read(name: String, file: Blob) -> Result<OpenedRun, String> {
     if file.size() > BYTES_MAX {
         return Err(format!("{name} is larger than 20 MB. Record a shorter run."));
@@ -72,7 +73,7 @@ async fn read(name: String, file: Blob) -> Result<OpenedRun, String> {
     run.map(|run| OpenedRun::of(&name, run)).map_err(|why| format!("{name} was not opened: {why}."))
 }
 
-/// Fetches what `faultline play` gives.
+/// Fetches the run served by `faultline play`.
 async fn given(address: String) -> Result<OpenedRun, String> {
     let text =
         text_at(&address).await.map_err(|why| format!("The run could not be fetched: {why}. Open its file here."))?;
@@ -80,7 +81,6 @@ async fn given(address: String) -> Result<OpenedRun, String> {
     run.map(|run| OpenedRun::of("your run", run)).map_err(|why| format!("Your run was not opened: {why}."))
 }
 
-/// The page.
 #[component]
 pub fn PlayPage() -> Html {
     let (site, room) = (use_site(), use_room());
@@ -188,7 +188,7 @@ pub fn PlayPage() -> Html {
     }
 }
 
-/// The promises, and what became of them.
+/// Lists the checked guarantees and marks those that were violated.
 fn verdicts(run: &Recorded) -> Html {
     if run.verdicts.is_empty() {
         return nothing();

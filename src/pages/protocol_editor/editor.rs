@@ -1,17 +1,17 @@
-//! The field for the program: a native text field above the same text in colours.
+//! The code editor: a native `<textarea>` over a syntax-highlighted copy of its text.
 //!
 //! ```text
-//! textarea   what is typed, selected and read aloud; its letters are transparent
-//! .ink       the same lines in colours, with their numbers, and the fault below its line
+//! textarea   handles input, selection and screen readers; its text is transparent
+//! .ink       the highlighted lines, with line numbers and the inline error
 //! ```
 //!
-//! A library such as CodeMirror brings its own undo, selection, keyboard and reading aloud, and some 100 kB. Here the
-//! browser does all that: undo goes back through everything, phones type and correct as they do elsewhere, and screen
-//! readers read a text field. What a program of ten lines misses is indentation, which is a few functions below, and a
-//! gap for the fault between two lines. So the fault hangs below its line like a note, and gives way to the line that
-//! is being written.
+//! A library such as CodeMirror reimplements undo, selection, keyboard handling and accessibility, and weighs about
+//! 100 kB. Here the browser provides all of that: undo covers every edit, phones use their normal keyboard and
+//! autocorrection, and screen readers see a text field. A ten-line program lacks only auto-indentation, implemented
+//! below, and a gap between lines for an error message. So the error overlays the lines below its own, and moves out
+//! of the way of the line being edited.
 //!
-//! Tab indents once somebody has begun to write. Before that, and after Escape, it leads on to the next control.
+//! Tab indents once the user has started editing. Before that, and after Escape, it moves focus to the next control.
 
 use std::cell::Cell;
 
@@ -25,9 +25,9 @@ use super::strings;
 use crate::platform::browser;
 use crate::ui::widgets::changing;
 
-/// The fewest lines that are shown.
+/// Minimum number of lines displayed.
 const LINES_MIN: usize = 13;
-/// How many lines below its own a fault may move, to let somebody write there.
+/// Maximum number of lines that an error message moves down to avoid covering the caret.
 const WAY_MAX: usize = 4;
 const ID: &str = "program";
 const FAULT: &str = "program-fault";
@@ -41,14 +41,13 @@ pub struct EditorProps {
     pub on_input: Callback<String>,
 }
 
-/// The field.
 #[component]
 pub fn Editor(EditorProps { program, fault, on_input }: &EditorProps) -> Html {
-    // In a prerendered page nobody listens yet: what is typed there would be lost.
+    // A prerendered page has no event handlers yet, so typed text would be lost.
     let readonly = !browser::IS_LIVE;
     // Whether Tab indents.
     let is_writing = use_memo((), |()| Cell::new(false));
-    // The line of the caret, from 1.
+    // The caret's line, 1-based.
     let caret = use_state_eq(|| 0);
     let see = {
         let caret = caret.setter();
@@ -96,7 +95,7 @@ pub fn Editor(EditorProps { program, fault, on_input }: &EditorProps) -> Html {
     }
 }
 
-/// The program in colours.
+/// Renders the syntax-highlighted layer.
 fn ink(program: &str, fault: Option<&Fault>, caret: usize) -> Html {
     let n_lines = program.split('\n').count().max(LINES_MIN);
     let wrong = fault.map(|fault| usize::from(fault.line).max(1));
@@ -120,7 +119,7 @@ fn ink(program: &str, fault: Option<&Fault>, caret: usize) -> Html {
                 <span class="at">{ at }</span>
                 { for parts(text).into_iter().enumerate().map(colour) }
                 { for note.map(|fault| {
-                    // Below its own line it need not be named.
+                    // Directly below its line, the message needs no line number.
                     let message = if wrong == Some(at) { fault.text.clone() } else { fault.to_string() };
                     html! { <span key="note" class="note">{ message }</span> }
                 }) }
@@ -131,15 +130,15 @@ fn ink(program: &str, fault: Option<&Fault>, caret: usize) -> Html {
     html! { <div class="ink" aria-hidden="true" translate="no">{ for (1..).zip(lines).map(line) }</div> }
 }
 
-/// The line below which a fault is shown: its own, unless somebody writes where it would hang.
+/// Returns the line below which the error is displayed: its own, unless the message would cover the caret.
 fn below(wrong: usize, caret: usize) -> usize {
     if (wrong + 1..=wrong + WAY_MAX).contains(&caret) { caret } else { wrong }
 }
 
-/// Puts another program into the field, as if it were typed: what was there comes back by undo. Says whether it did;
-/// the focus stays where it is.
+/// Replaces the editor's text as if it were typed, so that undo restores the old text. Returns whether it succeeded.
+/// Focus is preserved.
 pub fn put(program: &str) -> bool {
-    // A phone would open its keyboard.
+    // Focusing the field would open the on-screen keyboard.
     if browser::has("(pointer: coarse)") {
         return false;
     }
@@ -155,7 +154,7 @@ pub fn put(program: &str) -> bool {
     is_done
 }
 
-/// Indents, and lets the focus go.
+/// Handles auto-indentation, Tab and Escape.
 fn on_key(event: &KeyboardEvent, is_writing: &Cell<bool>) {
     let is_free = !event.ctrl_key() && !event.meta_key() && !event.alt_key() && !event.is_composing();
     let field: HtmlTextAreaElement = event.target_unchecked_into();
@@ -174,7 +173,7 @@ fn on_key(event: &KeyboardEvent, is_writing: &Cell<bool>) {
     let is_tab = event.key() == "Tab";
     is_writing.set(true);
     let Some(Edit { from, to, text, select }) = edit else {
-        // There may be nothing to take back: the focus stays.
+        // Shift+Tab may have nothing to outdent, but must not move focus.
         if is_tab {
             event.prevent_default();
         }
@@ -189,14 +188,14 @@ fn on_key(event: &KeyboardEvent, is_writing: &Cell<bool>) {
     }
 }
 
-/// What is selected in a text. Places in a field count UTF-16 units.
+/// A textarea's text and selection. Offsets are in UTF-16 code units.
 struct Selection {
     text: Vec<u16>,
     from: usize,
     to: usize,
 }
 
-/// A part of the text that another one replaces, and what is selected then.
+/// A range replacement, and the selection to set afterwards.
 #[derive(Debug, PartialEq)]
 struct Edit {
     from: u32,
@@ -213,13 +212,13 @@ impl Selection {
         Some(Selection { text: field.value().encode_utf16().collect(), from: from as usize, to: to as usize })
     }
 
-    /// The line of its end, from 1.
+    /// Returns the 1-based line of the selection's end.
     fn line(&self) -> usize {
         let before = &self.text[..self.to.min(self.text.len())];
         1 + before.iter().filter(|unit| **unit == NEW_LINE).count()
     }
 
-    /// Where the first line that it touches begins.
+    /// Returns the offset at which the first selected line starts.
     fn begin(&self) -> usize {
         self.text[..self.from].iter().rposition(|unit| *unit == NEW_LINE).map_or(0, |at| at + 1)
     }
@@ -228,7 +227,7 @@ impl Selection {
         String::from_utf16_lossy(&self.text[from..to])
     }
 
-    /// A new line begins below the last one, and deeper after a bracket.
+    /// Inserts a line break with the current indentation, one level deeper after an opening bracket.
     fn new_line(&self) -> Edit {
         let last = self.part(self.begin(), self.from);
         let deep = last.len() - last.trim_start().len();
@@ -237,7 +236,7 @@ impl Selection {
         Edit { from: self.from as u32, to: self.to as u32, text, select: None }
     }
 
-    /// A bracket that closes stands below the line that has opened it.
+    /// Inserts `}`, outdented by one level, if the line is blank so far.
     fn closed(&self) -> Option<Edit> {
         let before = self.part(self.begin(), self.from);
         let is_alone = !before.is_empty() && before.trim().is_empty() && before.ends_with(INDENT);
@@ -245,7 +244,7 @@ impl Selection {
         Some(Edit { from: from as u32, to: self.to as u32, text: "}".to_owned(), select: None })
     }
 
-    /// Tab moves the caret on, or all selected lines; with Shift they come back. None if they cannot.
+    /// Indents at the caret or indents all selected lines, or outdents them. Returns `None` if nothing would change.
     fn indented(&self, is_back: bool) -> Option<Edit> {
         let begin = self.begin();
         if !is_back && !self.text[self.from..self.to].contains(&NEW_LINE) {
@@ -268,7 +267,7 @@ impl Selection {
         }
         let n_units = text.encode_utf16().count();
         let select = match self.from == self.to {
-            // The caret stays with its letter.
+            // Keep the caret at the same character.
             true => {
                 let here = (self.from + n_units).saturating_sub(end - begin).max(begin) as u32;
                 (here, here)
@@ -283,7 +282,7 @@ impl Selection {
 mod tests {
     use super::*;
 
-    /// A text in which `|` stands at both ends of what is selected, or once for the caret.
+    /// Parses a text in which `|` marks the caret or both ends of the selection.
     fn selection(text: &str) -> Selection {
         let places: Vec<usize> =
             text.encode_utf16().enumerate().filter(|(_, unit)| *unit == 124).map(|(at, _)| at).collect();

@@ -1,4 +1,4 @@
-//! What helps to write a program: the words that are needed, a hint, a solution, and the way back from it.
+//! Help for the protocol editor: API reference, hint, solution, and buttons to reset or restore the program.
 
 use yew::prelude::*;
 
@@ -7,7 +7,7 @@ use super::storage::Kept;
 use super::strings;
 use crate::ui::widgets::{button, changing, nothing};
 
-/// "Start again", and the way back to what was written before.
+/// Renders "Start again" and the button that restores the previous program.
 pub fn again(draft: &Draft, kept: &Kept, replace: &Callback<String>) -> Html {
     let starter = draft.task.starter().to_owned();
     let is_begun = draft.program != starter;
@@ -21,7 +21,7 @@ pub fn again(draft: &Draft, kept: &Kept, replace: &Callback<String>) -> Html {
     }
 }
 
-/// Below the program: what a teacher has changed has neither our hint nor our solution.
+/// Renders the help below the editor. A task customised by a teacher has no hint or solution.
 pub fn help(draft: &Draft, replace: &Callback<String>) -> Html {
     let challenge = draft.task.challenge;
     let needed = || strings::HANDLERS.iter().chain(&strings::WORDS).filter(|(word, _)| challenge.words.contains(word));

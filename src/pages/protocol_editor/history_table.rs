@@ -1,8 +1,8 @@
-//! The strip of what people felt: who got what, in the order of time, and below it what broke. A press on a mark shows
-//! that moment.
+//! The operation history as a table: one row per client in time order, and a last row for injected faults. Clicking a
+//! cell moves the playhead there.
 //!
-//! It is that of the living labs (`src/living/strip.rs`), for runs that end: a few answers within some milliseconds, so
-//! each has a column of its own, whatever the time between them. That makes it a table with buttons.
+//! This is the replay-mode counterpart of `lab_kit/live/history_chart.rs`. These runs have only a few operations within
+//! milliseconds, so each gets its own column regardless of the time between them.
 
 use faultline_model::history::{Command, Operation, Outcome};
 use faultline_model::scenario::Action;
@@ -16,35 +16,34 @@ use super::strings;
 use crate::ui::widgets::changing;
 use crate::viz::playback::Playhead;
 
-/// The most columns; the last ones are shown.
+/// Maximum number of columns. Only the latest are shown.
 const COLUMNS_MAX: usize = 60;
 const PEOPLE: [&str; 3] = ["Ana", "Ben", "Cleo"];
 
-/// How somebody fares with an answer.
+/// The result of an operation as its client saw it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Feeling {
     Fine,
-    /// There was no answer.
+    /// The client got no response.
     Empty,
     Wronged,
 }
 
-/// A column of the strip.
+/// One column of the table: an operation or a fault.
 #[derive(Debug, Clone, PartialEq)]
 struct Mark {
     at: Tick,
-    /// Whose row; the one below all people is for what broke.
+    /// The client's index, or the row after the last client for a fault.
     row: u8,
     feeling: Feeling,
-    /// The value, if there is one.
+    /// The value read or written, or empty.
     value: String,
-    /// What became of it, in a word or two.
+    /// The outcome in a word or two.
     word: String,
-    /// The same in a sentence.
+    /// The outcome as a sentence, for the accessible name.
     sentence: String,
 }
 
-/// The strip.
 pub fn felt(transcript: &Transcript, playhead: &Playhead) -> Html {
     let marks = marks(transcript, playhead.at);
     let marks = &marks[marks.len().saturating_sub(COLUMNS_MAX)..];
@@ -82,7 +81,7 @@ fn button(mark: &Mark, playhead: &Playhead) -> Html {
         let (playhead, at) = (playhead.clone(), *at);
         Callback::from(move |_: MouseEvent| playhead.go(at))
     };
-    // What can be seen comes first: people who speak to their browser say that.
+    // Start with the visible text, because voice control users say what they see.
     let seen = [value.as_str(), word].join(" ");
     let label = format!("{}: {sentence} {}", seen.trim(), strings::THAT_MOMENT);
     html! {
@@ -92,10 +91,10 @@ fn button(mark: &Mark, playhead: &Playhead) -> Html {
     }
 }
 
-/// All marks by time, as they are known at `now`: a write is saved until it turns out to be gone.
+/// Builds all cells in time order, as known at `now`: a write shows as saved until it turns out to be lost.
 fn marks(transcript: &Transcript, now: Tick) -> Vec<Mark> {
     let end = transcript.end();
-    // A count is wrong; another value is old.
+    // An anomalous read is labelled "wrong" for a counter and "old" otherwise.
     let is_count = transcript.operations().iter().any(|operation| matches!(operation.action, Command::Increment(_)));
     let answers = transcript.operations().iter().map(|operation| {
         let wronged = transcript.wronged.iter().find(|(op, _)| *op == operation.id);
@@ -144,7 +143,7 @@ fn answer(operation: &Operation, is_wronged: bool, is_count: bool, end: Tick) ->
     Mark { at: returned.unwrap_or(end).min(end), row: *client, feeling, value, word: word.to_owned(), sentence }
 }
 
-/// What was done to the servers, in a word and in a sentence; nothing for what people ask.
+/// Describes a fault as a label and a sentence. Returns `None` for client requests.
 fn deed(action: &Action) -> Option<(String, String)> {
     let server = |server: &u8| char::from(b'A' + server);
     Some(match action {
@@ -170,7 +169,8 @@ mod tests {
 
     use super::*;
 
-    /// Checks what stands on the strip at a time, where a challenge's first program plays the run that breaks it.
+    /// Asserts that the table has the `expected` cells at time `at`, when a challenge's starter program runs its known
+    /// counterexample.
     fn check(challenge: &str, at: Tick, marks_of: &[(Feeling, &str)]) {
         let challenge = named(challenge).expect("a challenge");
         let scenario = Scenario { steps: parse_steps(challenge.breaks()).0, seed: 0 };

@@ -1,5 +1,5 @@
-//! Homework: the challenge with a teacher's own words, first program, promise and run, as a link for students or as an
-//! element for a course page. The link holds all of it; nothing is sent anywhere.
+//! The homework form: a teacher customises a challenge's wording, starter program, guarantee and test scenario, and
+//! gets a URL for students or an HTML snippet for a course page. The URL holds the whole task; nothing is uploaded.
 
 use faultline_script::challenges::{PROMISES, named};
 use web_sys::HtmlTextAreaElement;
@@ -17,22 +17,22 @@ use crate::platform::query::{Fields, QUERY_MAX};
 use crate::platform::route::Route;
 use crate::ui::widgets::{button, changing, hint, paragraph, select};
 
-/// What a frame leaves out, so that students think for themselves.
+/// Elements hidden in the embed, so that students solve the task themselves.
 const HIDDEN: &str = "hint,solution";
-/// How high the element is at least, in pixels.
+/// Minimum height of the embed, in pixels.
 const HEIGHT: u32 = 900;
 
 #[derive(Properties, PartialEq)]
 pub struct HomeworkProps {
-    /// What stands in the page: its program and its run can be a part of the homework.
+    /// The editor's current state. Its program and scenario can become part of the homework.
     pub draft: Draft,
 }
 
-/// What a teacher has chosen.
+/// The teacher's input in the form.
 #[derive(Clone, Default, PartialEq)]
 struct Choice {
     question: Option<String>,
-    /// The word of another promise.
+    /// Query value of a different guarantee to check, or empty.
     promise: String,
     has_program: bool,
     has_run: bool,
@@ -55,7 +55,7 @@ impl Choice {
     }
 }
 
-/// The form. It is only there once somebody asks for it.
+/// The form, shown when the user expands the homework section.
 #[component]
 pub fn Homework(HomeworkProps { draft }: &HomeworkProps) -> Html {
     let site = use_site();
@@ -138,12 +138,12 @@ pub fn Homework(HomeworkProps { draft }: &HomeworkProps) -> Html {
     }
 }
 
-/// The whole address of the homework.
+/// Returns the homework's absolute URL.
 fn address(site: &Site, query: &str) -> String {
     browser::absolute(&site.href(&Route::Write, query))
 }
 
-/// The element of our script, for a course page.
+/// Renders the `<faultline-lab>` snippet for a course page.
 fn element(site: &Site, task: &Task) -> String {
     let query = task.to_query();
     let own = Fields::parse(&query).take_all(&["say", "starter", "promise", "run"]);
@@ -157,7 +157,7 @@ fn element(site: &Site, task: &Task) -> String {
     )
 }
 
-/// Copies a text that is made when it is asked for.
+/// Returns a click handler that builds a text and copies it to the clipboard.
 fn copies(text: impl Fn() -> String + 'static, copy_status: &UseStateHandle<&'static str>) -> Callback<MouseEvent> {
     let copy_status = copy_status.setter();
     Callback::from(move |_: MouseEvent| {

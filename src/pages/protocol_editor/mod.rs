@@ -1,17 +1,19 @@
-//! Write it yourself: ten lines that say what a server does, and the run that breaks them.
+//! The protocol editor ("Write it yourself"): the user scripts a server in about ten lines, and the page searches for a
+//! counterexample.
 //!
 //! ```text
-//! draft (the link) ──question──▶ servers, in a thread beside the page ──transcript──▶ picture, strip, results
-//!    └──▶ what the browser remembers of each task
+//! params (URL) ──request──▶ script service in a Web Worker ──transcript──▶ cluster view, history, results
+//!    └──▶ localStorage, one entry per task
 //! ```
 //!
-//! The language and the challenges are `faultline_script`. The page's part of the program has neither: it
-//! asks ([`servers`]), and shows the answer as any lab shows a run ([`stage`], [`felt`]).
+//! The language and the challenges live in `faultline_script`. This page's chunk does not include the interpreter. It
+//! sends requests through [`worker_client`] and displays the resulting run as a lab would ([`run_view`],
+//! [`history_table`]).
 //!
-//! A challenge is also homework ([`homework`]): a link with a teacher's own words, a frame in a course page, or a
-//! course package. The page around it hears once it is solved.
+//! A challenge can also be set as [`homework`]: a URL with the teacher's own wording, an iframe in a course page, or an
+//! LMS package. The host page is notified when it is solved.
 //!
-//! The program is written in a native text field with the same text in colours behind it; [`editor`] says why.
+//! The code editor is a native `<textarea>` over a syntax-highlighted copy of its text; [`editor`] explains why.
 
 mod editor;
 mod help;
@@ -57,32 +59,32 @@ use crate::ui::widgets::{button, changing, nothing, paragraph};
 use crate::viz::cluster::controls::DeskState;
 use crate::viz::playback::use_playhead;
 
-/// How long somebody may type before the program is read, and the link follows, in milliseconds.
+/// Debounce delay after typing, in milliseconds, before the program is run and the URL is updated.
 const PAUSE_MS: u32 = 300;
 
-/// The id of what shows the run.
+/// DOM id of the run view.
 const PICTURE: &str = "what-happens";
 
-/// How the hunt for a run goes.
+/// State of the counterexample search.
 #[derive(Clone, PartialEq)]
 enum Hunting {
     Idle,
-    /// So many thousandths are done.
+    /// Progress in thousandths.
     Underway(u16),
     Over(Rc<Hunted>),
 }
 
-/// What the servers have answered.
+/// State updated from the worker's responses.
 #[derive(Clone)]
 struct Answers {
     shown: UseStateHandle<ProgramRun>,
-    /// Why the newest program does not run; the last good one is shown.
+    /// Error in the latest program. The last successful run stays on screen.
     fault: UseStateHandle<Option<Fault>>,
-    /// Whether there is anybody to answer.
+    /// Whether the worker is reachable.
     are_there: UseStateHandle<bool>,
 }
 
-/// What the page begins with: the link, and what the browser remembers of its task.
+/// The page's initial state, from the URL and localStorage.
 struct Opened {
     draft: Draft,
     notes: Vec<Note>,
@@ -93,7 +95,7 @@ impl Opened {
     fn of(query: &str) -> Opened {
         let (mut draft, notes) = Draft::from_query(query);
         let mut kept = Kept::of(&draft.task);
-        // A link without a program leads to one's own; one with another program does not replace it.
+        // A URL without a program loads the saved one. A URL with a different program keeps the saved one as a backup.
         match kept.program.clone() {
             Some(program) if draft.program == draft.task.starter() => draft.program = program,
             Some(program) if draft.program != program => kept.before = Some(program),
@@ -103,7 +105,7 @@ impl Opened {
     }
 }
 
-/// What is shown before the first answer. A prerendered page has it already.
+/// Returns the run to show before the worker's first response. Prerendering computes the real one.
 fn first(draft: &Draft) -> ProgramRun {
     #[cfg(not(target_arch = "wasm32"))]
     if let Ok(servers) = draft.task.challenge.servers(&draft.program) {
@@ -113,7 +115,6 @@ fn first(draft: &Draft) -> ProgramRun {
     ProgramRun::of(Transcript::empty())
 }
 
-/// The page.
 #[component]
 pub fn WritePage() -> Html {
     let (site, room) = (use_site(), use_room());
@@ -138,7 +139,7 @@ pub fn WritePage() -> Html {
     };
     let playhead = use_playhead(std::slice::from_ref(&answers.shown.film), *at, &on_rest);
 
-    // A link leads to another challenge, or Back to an earlier program.
+    // Reload the state on navigation: to another challenge, or Back to an earlier program.
     {
         let (draft, kept, servers, hunting) = (draft.setter(), kept.setter(), servers.clone(), hunting.setter());
         let (opened, ladder) = (opened.clone(), ladder.setter());
@@ -154,7 +155,7 @@ pub fn WritePage() -> Html {
     use_run(&draft, &servers, &answers, &at);
 
     let task = &draft.task;
-    // Whatever is written is remembered at once.
+    // Every edit is saved immediately.
     let remember = {
         let (kept, task) = (kept.setter(), task.clone());
         move |next: Kept| {
@@ -172,14 +173,14 @@ pub fn WritePage() -> Html {
             draft.set(Draft { program, ..(*draft).clone() });
         })
     };
-    // Another program takes the place of what was written, which can be had again.
+    // Replaces the program, keeping the user's own as a backup.
     let replace = {
         let (draft, kept, change) = (draft.clone(), kept.clone(), change.clone());
         Callback::from(move |program: String| {
             let task = &draft.task;
             let is_own = ![task.starter(), task.challenge.solution, program.as_str()].contains(&draft.program.as_str());
             let before = if is_own { Some(draft.program.clone()) } else { kept.before.clone() };
-            // The field tells of it, too, and knows nothing of the one before.
+            // The textarea fires its own input event, whose handler does not know about the backup. So save last.
             editor::put(&program);
             change.emit(program.clone());
             remember(Kept { program: Some(program), before, ..(*kept).clone() });
@@ -229,7 +230,7 @@ pub fn WritePage() -> Html {
         let (on_run, is_narrow) = (playhead.on_run(), room.is_narrow);
         Callback::from(move |_: MouseEvent| {
             on_run.emit(());
-            // There the picture stands below the program.
+            // On narrow screens the run view is below the editor.
             if is_narrow {
                 browser::scroll_to(PICTURE);
             }
@@ -241,10 +242,10 @@ pub fn WritePage() -> Html {
     let challenge = task.challenge;
     let stage = Stage { challenge, shown: &answers.shown, playhead: &playhead, selection: &selection, room, on_steps };
     let is_hunting = matches!(*hunting, Hunting::Underway(_));
-    // A program that has stopped names its line, too.
+    // Runtime errors are shown at their line too.
     let stopped = transcript.trouble.as_ref().filter(|(line, _)| *line > 0);
     let fault = (*answers.fault).clone().or(stopped.map(|(line, text)| Fault::new(*line, text.clone())));
-    // A frame shows what its author has chosen, and nothing for authors.
+    // An embed shows only the chosen challenge, and no tools for teachers.
     let is_alone = embed::is_on();
     html! {
         <div class="page write simulated">
@@ -291,11 +292,11 @@ pub fn WritePage() -> Html {
     }
 }
 
-/// Has the link follow what is written, a moment later.
+/// Writes the parameters to the URL, debounced.
 #[hook]
 fn use_written(draft: &UseStateHandle<Draft>, site: &Site) {
     let write = site.write_query.clone();
-    // What stands in the address.
+    // The query currently in the URL.
     let written = use_memo(site.n_moves, |_| RefCell::new(site.location.query.clone()));
     use_effect_with((**draft).clone(), move |draft| {
         let query = draft.to_query();
@@ -309,14 +310,14 @@ fn use_written(draft: &UseStateHandle<Draft>, site: &Site) {
     });
 }
 
-/// Has the servers run what is written, once somebody has stopped typing.
+/// Runs the program in the worker, debounced while the user is typing.
 #[hook]
 fn use_run(draft: &UseStateHandle<Draft>, servers: &Rc<Servers>, answers: &Answers, at: &UseStateHandle<Tick>) {
     let last = use_mut_ref(|| None::<Draft>);
     let (servers, answers, at) = (servers.clone(), answers.clone(), at.setter());
     use_effect_with((**draft).clone(), move |draft| {
         let before = last.replace(Some(draft.clone()));
-        // What was pressed counts at once.
+        // A scenario change comes from a click, so it runs immediately.
         let is_typing = before.as_ref().is_some_and(|before| before.scenario == draft.scenario);
         let is_new = before.is_none_or(|before| before.task != draft.task);
         let question = write(&draft.task.challenge, &draft.program, &Question::Play(draft.scenario.clone()));
@@ -340,7 +341,7 @@ fn use_run(draft: &UseStateHandle<Draft>, servers: &Rc<Servers>, answers: &Answe
     });
 }
 
-/// Remembers that a task is solved, and tells the page around this one.
+/// Saves that the task is solved and notifies the host page.
 #[hook]
 fn use_solved(is_solved: bool, task: &Task, kept: &UseStateHandle<Kept>, ladder: &UseStateHandle<Vec<Kept>>) {
     let (task, kept, ladder) = (task.clone(), kept.clone(), ladder.setter());

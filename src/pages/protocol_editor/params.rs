@@ -1,12 +1,12 @@
-//! What a link to this page says: the challenge, with what a teacher has made of it; the program if it is not the one
-//! that the challenge begins with; and the run.
+//! The protocol editor's query parameters: the challenge with any customisation by a teacher, the program if it differs
+//! from the starter, and the scenario.
 //!
 //! ```text
 //! c=wait-for-two                    the challenge
-//!   &say=…&starter=…                a teacher's question and first program
-//!   &promise=one-copy&run=…         what the program has to keep, and a run that it has to withstand
-//! &p=function write…                what somebody has written
-//! &seed=7&do=0 write c0 r0 x=1      the run that is shown
+//!   &say=…&starter=…                a teacher's question and starter program
+//!   &promise=one-copy&run=…         the guarantee to check, and a scenario that the program must pass
+//! &p=function write…                the user's program
+//! &seed=7&do=0 write c0 r0 x=1      the scenario being displayed
 //! ```
 
 use faultline_model::scenario::{Step, parse_steps, write_steps};
@@ -17,25 +17,25 @@ use crate::platform::query::{self, Fields, Note, shortened};
 use crate::platform::query_values::said_of;
 
 const KEYS: [&str; 8] = ["c", "say", "starter", "promise", "run", "p", "seed", "do"];
-/// What an element in another page calls the challenge.
+/// The `<faultline-lab>` attribute that names the challenge, accepted as an alias of `c`.
 const ELEMENT: &str = "write";
-/// How long a teacher's question may be.
+/// Maximum length of a teacher's question, in characters.
 pub const QUESTION_MAX: usize = 600;
 
-/// What is asked of a program: a challenge, or what a teacher has made of it.
+/// A challenge, optionally customised by a teacher.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Task {
-    /// With the teacher's promise, if there is one.
+    /// The challenge, with the teacher's guarantee if one was chosen.
     pub challenge: Challenge,
-    /// In the teacher's words.
+    /// The teacher's wording of the question.
     pub question: Option<String>,
-    /// The teacher's first program.
+    /// The teacher's starter program.
     pub starter: Option<String>,
-    /// The teacher's run, which the program has to withstand.
+    /// The teacher's scenario, which the program must pass.
     pub run: Vec<Step>,
 }
 
-/// What somebody has written, and what happens to it.
+/// The task, the user's program and the scenario that it runs in.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Draft {
     pub task: Task,
@@ -44,34 +44,34 @@ pub struct Draft {
 }
 
 impl Task {
-    /// A challenge as it stands on the ladder.
+    /// Creates an uncustomised task.
     pub fn of(challenge: &Challenge) -> Task {
         Task { challenge: *challenge, question: None, starter: None, run: Vec::new() }
     }
 
-    /// What is asked.
+    /// Returns the teacher's question, or else the challenge's.
     pub fn question(&self) -> &str {
         self.question.as_deref().unwrap_or(self.challenge.question)
     }
 
-    /// The program that it begins with.
+    /// Returns the teacher's starter program, or else the challenge's.
     pub fn starter(&self) -> &str {
         self.starter.as_deref().unwrap_or(self.challenge.starter)
     }
 
-    /// Whether a teacher has changed what has to be done: then our hint and our solution may miss the point.
+    /// Returns whether a teacher customised the task, in which case the built-in hint and solution may not apply.
     pub fn is_own(&self) -> bool {
         *self != Task::of(&self.challenge) || self.promise().is_some()
     }
 
-    /// The word of the promise, if it is not the challenge's own.
+    /// Returns the guarantee's query value if it differs from the challenge's default.
     fn promise(&self) -> Option<&'static str> {
         let own = named(self.challenge.name).map(|challenge| challenge.promise);
         let (word, ..) = PROMISES.iter().find(|(_, promise, _)| *promise == self.challenge.promise)?;
         Some(*word).filter(|_| own != Some(self.challenge.promise))
     }
 
-    /// The pairs of a link that say it.
+    /// Returns the task's query parameters.
     fn pairs(&self) -> Vec<(&'static str, String)> {
         let mut pairs = Vec::new();
         if self.challenge.name != LADDER[0].name {
@@ -86,18 +86,17 @@ impl Task {
         pairs
     }
 
-    /// The query that says it.
     pub fn to_query(&self) -> String {
         query::write(&self.pairs())
     }
 
-    /// A name that tells it from all others, for what the browser keeps. It has to stay what it is.
+    /// Returns a unique id for use in storage keys. It must stay stable across releases.
     pub fn id(&self) -> String {
         let name = self.challenge.name;
         if !self.is_own() {
             return name.to_owned();
         }
-        // FNV-1a: a few letters that are the same next year.
+        // FNV-1a: short, and stable across compiler versions.
         let hash = self
             .to_query()
             .bytes()
@@ -107,12 +106,12 @@ impl Task {
 }
 
 impl Draft {
-    /// What a task begins with.
+    /// Creates the initial state for a task.
     pub fn of(task: Task) -> Draft {
         Draft { program: task.starter().to_owned(), scenario: task.challenge.opens(), task }
     }
 
-    /// Reads a query. What cannot be used becomes a note.
+    /// Parses a query. Invalid values become warnings.
     pub fn from_query(query: &str) -> (Draft, Vec<Note>) {
         let mut fields = Fields::parse(query);
         let task = read_task(&mut fields);
@@ -131,7 +130,7 @@ impl Draft {
         (draft, fields.finish(&KEYS))
     }
 
-    /// The query that says the same.
+    /// Serialises the parameters, omitting defaults.
     pub fn to_query(&self) -> String {
         let Draft { task, program, scenario } = self;
         let mut pairs = task.pairs();
@@ -173,7 +172,7 @@ fn read_task(fields: &mut Fields) -> Task {
     task
 }
 
-/// A program, unless it is too long.
+/// Consumes a program parameter. One that is too long is ignored with a warning.
 fn program(fields: &mut Fields, key: &str) -> Option<String> {
     let program = fields.take_text(key)?;
     if program.len() > LENGTH_MAX {
@@ -183,7 +182,7 @@ fn program(fields: &mut Fields, key: &str) -> Option<String> {
     Some(program)
 }
 
-/// Steps, without those that are none here.
+/// Consumes a list of steps. Invalid steps are dropped with a warning.
 fn steps(fields: &mut Fields, key: &str) -> Option<Vec<Step>> {
     let text = fields.take_text(key)?;
     let (mut steps, bad) = parse_steps(&text);

@@ -1,4 +1,4 @@
-//! How good a program is, what to do next, and how far somebody has come on the ladder.
+//! The results panel (which checks pass and what to do next) and the navigation through the challenge sequence.
 
 use faultline_script::challenges::LADDER;
 use faultline_script::transcript::Transcript;
@@ -12,31 +12,31 @@ use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::ui::widgets::{button, changing, nothing, paragraph};
 
-/// What is known of a program.
+/// The inputs of the results panel.
 pub struct Results<'a> {
     pub task: &'a Task,
-    /// Whether nothing breaks in the run that is shown.
+    /// Whether the displayed scenario is the challenge's default, with no faults.
     pub is_calm: bool,
-    /// That run.
+    /// The displayed run.
     pub transcript: &'a Transcript,
     pub(super) hunting: &'a Hunting,
-    /// Plays the run that is shown.
+    /// Plays the displayed run.
     pub on_watch: Callback<MouseEvent>,
 }
 
 impl Results<'_> {
-    /// Whether the hunt has found nothing, and the run that is shown keeps the promise, too.
+    /// Returns whether the search found no counterexample and the displayed run passes too.
     pub fn is_solved(&self) -> bool {
         let is_good = self.transcript.silence.is_none() && self.transcript.trouble.is_none();
         is_good && self.has_held() == Some(true)
     }
 
-    /// Whether no run was found that breaks it; none before the hunt.
+    /// Returns whether the search found no counterexample, or `None` if it has not finished.
     fn has_held(&self) -> Option<bool> {
         if let Hunting::Over(hunted) = self.hunting { Some(hunted.found.is_none()) } else { None }
     }
 
-    /// What the program does well, and what not.
+    /// Renders the three checks and the next step.
     pub fn view(&self) -> Html {
         let Results { task, transcript, .. } = self;
         let silence = transcript.silence.as_deref().map(|silence| strings::trouble(0, silence));
@@ -53,7 +53,7 @@ impl Results<'_> {
         }
     }
 
-    /// What the hunt has come to, and what to do now.
+    /// Renders the search's progress or result, and what to do next.
     fn next(&self) -> Html {
         let Results { task, transcript, is_calm, .. } = self;
         match self.hunting {
@@ -76,13 +76,13 @@ impl Results<'_> {
                 </div>
             },
             Hunting::Idle if transcript.trouble.is_some() => html! { <div key="mend">{ self.mend() }</div> },
-            // A program that holds in the run that has broken it.
+            // The program now passes the counterexample that it failed before.
             Hunting::Idle if !is_calm => html! { <div key="next">{ paragraph(strings::MENDED) }</div> },
             Hunting::Idle => html! { <div key="next">{ paragraph(strings::BEGIN) }</div> },
         }
     }
 
-    /// The hint, once the program has broken.
+    /// Renders the hint and the replay button after a violation.
     fn mend(&self) -> Html {
         let hint = if self.task.is_own() { "" } else { self.task.challenge.hint };
         html! {
@@ -109,13 +109,13 @@ fn goal(text: &'static str, is_good: Option<bool>, more: String) -> Html {
     }
 }
 
-/// What somebody knows now, and what comes next.
+/// Renders the challenge's takeaway and a link to the next one.
 fn solved(task: &Task) -> Html {
     if task.is_own() {
         return html! { <div class="solved">{ paragraph(strings::HAND_IN) }</div> };
     }
     let next = LADDER.iter().skip_while(|other| other.name != task.challenge.name).nth(1);
-    // A frame is about one challenge.
+    // An embed shows a single challenge.
     let next = next.filter(|_| !embed::is_on());
     html! {
         <div class="solved">
@@ -129,7 +129,7 @@ fn solved(task: &Task) -> Html {
     }
 }
 
-/// The way through the challenges, with what is solved.
+/// Renders the challenge list, marking those that are started or solved.
 pub fn ladder(task: &Task, standings: &[Kept]) -> Html {
     let is_current = |name: &str| !task.is_own() && name == task.challenge.name;
     let step = |(place, challenge): (usize, &'static faultline_script::challenges::Challenge)| {

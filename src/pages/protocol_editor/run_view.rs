@@ -1,4 +1,4 @@
-//! The run as a picture, with what can be done to it, and what each server keeps.
+//! The protocol editor's run view: the cluster visualisation, fault injection controls and each server's state.
 
 use std::rc::Rc;
 
@@ -26,16 +26,16 @@ use crate::viz::playback::Playhead;
 use crate::viz::playback::controls::{caption, timeline};
 use crate::viz::playback::trace_index::Film;
 
-/// What servers say to each other.
+/// Message kinds that scripted servers exchange.
 const KINDS: &[Kind] = &[
     Kind { word: "Tell", shape: Shape::Circle, is_answer: false },
     Kind { word: "Ask", shape: Shape::Diamond, is_answer: false },
     Kind { word: "Reply", shape: Shape::Diamond, is_answer: true },
 ];
-/// By how much a server is slowed down.
+/// Delay added to a server that the user slows down.
 const SLOW: Tick = Tick(10_000);
 
-/// A run that is shown.
+/// The run being displayed.
 #[derive(Clone)]
 pub struct ProgramRun {
     pub transcript: Rc<Transcript>,
@@ -49,7 +49,7 @@ impl ProgramRun {
     }
 }
 
-/// What the picture is made from.
+/// The inputs of the run view.
 pub struct Stage<'a> {
     pub challenge: Challenge,
     pub shown: &'a ProgramRun,
@@ -60,7 +60,7 @@ pub struct Stage<'a> {
 }
 
 impl Stage<'_> {
-    /// The picture with what moves it.
+    /// Renders the cluster with its playback and fault controls.
     pub fn view(&self) -> Html {
         let Stage { shown, playhead, room, .. } = self;
         let ProgramRun { transcript, film } = shown;
@@ -80,7 +80,7 @@ impl Stage<'_> {
         let menu = match (desk.cut(), desk.selected()) {
             (None, None) => nothing(),
             (cut, chosen) => {
-                // Whoever draws a cut needs the whole picture.
+                // Keep the menu out of the way while the user draws a partition.
                 let chosen = chosen.filter(|_| cut.is_none());
                 let place = chosen.map(|chosen| place_of_chosen(&picture, chosen, playhead.at));
                 let offers = Offers { asks: &offers(&self.challenge), slow: SLOW, skew_us: None };
@@ -108,20 +108,20 @@ impl Stage<'_> {
         Desk::new(**self.selection, Callback::from(move |next| setter.set(next)))
     }
 
-    /// Opens the menu of the first server.
+    /// Returns a callback that opens the first server's fault menu.
     fn begin_to_break(&self) -> Callback<MouseEvent> {
         let selection = self.selection.clone();
         Callback::from(move |_| selection.set(DeskState { selected: Some(Selected::Replica(0)), ..*selection }))
     }
 
-    /// What is done at the playhead forks the run there.
+    /// Returns a callback that applies an action at the playhead, forking the run there.
     fn on_deed(&self) -> Callback<Action> {
         let (playhead, on_steps) = (self.playhead.clone(), self.on_steps.clone());
         let steps = self.shown.transcript.steps().to_vec();
         Callback::from(move |deed: Action| on_steps.emit(forked(&steps, &playhead, deed)))
     }
 
-    /// Where servers elect a leader, somebody has to begin.
+    /// Renders buttons that start an election, for the leader election challenge.
     fn elections(&self, on_deed: &Callback<Action>) -> Html {
         if self.challenge.promise != Property::OneLeader {
             return nothing();
@@ -134,7 +134,7 @@ impl Stage<'_> {
         html! { <span class="elections">{ for (0..N_SERVERS).map(stand) }</span> }
     }
 
-    /// A run that breaks something, step by step.
+    /// Narrates a run that violates the guarantee, step by step.
     pub fn story(&self) -> Html {
         let transcript = &self.shown.transcript;
         if transcript.trouble.is_none() {
@@ -153,7 +153,7 @@ impl Stage<'_> {
         }
     }
 
-    /// The disks and the memories at the playhead.
+    /// Renders each server's disk and memory at the playhead.
     pub fn kept(&self) -> Html {
         let row = |server: u8| {
             let kept = self.shown.transcript.kept(server, self.playhead.at).cloned().unwrap_or_default();
@@ -176,7 +176,7 @@ impl Stage<'_> {
     }
 }
 
-/// What people can ask in a challenge.
+/// Returns the client operations available in a challenge.
 fn offers(challenge: &Challenge) -> Vec<Offer> {
     let offer = |label, key, action| Offer { label, key: ours(key), action };
     if challenge.has_likes() {

@@ -1,4 +1,4 @@
-//! What the browser remembers of each task: the program, the one before it, and whether it is solved.
+//! Persists each task's program, its previous version and its solved flag in localStorage.
 //!
 //! ```text
 //! faultline.write.back-in-time          faultline-program,1,solved
@@ -8,8 +8,8 @@
 //!                                       …
 //! ```
 //!
-//! A task has a key of its own, so that two tabs with two tasks take nothing from each other. A text that a later
-//! version has written is left alone, and what is new stands beside it, under a key that ends in `.v1`.
+//! Each task has its own key, so two tabs on different tasks do not overwrite each other. A value written by a newer
+//! version is left untouched, and this version then uses a key ending in `.v1`.
 
 use faultline_script::challenges::LADDER;
 
@@ -24,23 +24,23 @@ const HEAD: &str = "faultline-program,";
 const VERSION: &str = "1";
 const SOLVED: &str = "solved";
 
-/// What is remembered of a task.
+/// The saved state of one task.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Kept {
-    /// None until something was written.
+    /// `None` until the user has edited the program.
     pub program: Option<String>,
-    /// What stood there before something else took its place, such as a solution.
+    /// The user's program from before it was replaced, for example by the solution.
     pub before: Option<String>,
     pub is_solved: bool,
 }
 
 impl Kept {
-    /// What this browser remembers; nothing while a page is rendered natively, and in a frame that may keep nothing.
+    /// Loads a task's saved state. It is empty during prerendering and in embeds without storage.
     pub fn of(task: &Task) -> Kept {
         if IS_LIVE && !embed::keeps_nothing() { Kept::read(&Browser, &task.id()) } else { Kept::default() }
     }
 
-    /// Has this browser remember it. Where it cannot, the link of the page still holds the program.
+    /// Saves the state. If that fails, the URL still holds the program.
     pub fn keep(&self, task: &Task) {
         if !embed::keeps_nothing() {
             self.write(&Browser, &task.id());
@@ -60,12 +60,12 @@ impl Kept {
     }
 }
 
-/// How far somebody is on the ladder, by its challenges.
+/// Loads the saved state of every challenge, in order.
 pub fn standings() -> Vec<Kept> {
     LADDER.iter().map(|challenge| Kept::of(&Task::of(challenge))).collect()
 }
 
-/// A program, and whether it is marked as solved.
+/// Reads a program and its solved flag.
 fn read(storage: &dyn Storage, key: &str) -> (Option<String>, bool) {
     let Ok(Some(text)) = storage.read(&place(storage, key)) else { return (None, false) };
     let (head, program) = text.split_once('\n').unwrap_or((&text, ""));
@@ -74,7 +74,7 @@ fn read(storage: &dyn Storage, key: &str) -> (Option<String>, bool) {
             let is_solved = marks.split(',').any(|mark| mark == SOLVED);
             (Some(program.to_owned()).filter(|program| !program.is_empty()), is_solved)
         }
-        // Whatever it is, it was kept as a program.
+        // A value without a header is treated as a program.
         None => (Some(text), false),
     }
 }
@@ -82,14 +82,14 @@ fn read(storage: &dyn Storage, key: &str) -> (Option<String>, bool) {
 fn write(storage: &dyn Storage, key: &str, program: Option<&str>, is_solved: bool) {
     let place = place(storage, key);
     let mark = if is_solved { format!(",{SOLVED}") } else { String::new() };
-    // What cannot be kept lasts as long as the page, and its link.
+    // If saving fails, the program remains in the page and its URL.
     let _ = match (program, is_solved) {
         (None, false) => storage.remove(&place),
         (program, _) => storage.write(&place, &format!("{HEAD}{VERSION}{mark}\n{}", program.unwrap_or_default())),
     };
 }
 
-/// Where our text stands: beside that of a later version, if there is one.
+/// Returns `key`, or a versioned fallback key if a newer version has written to `key`.
 fn place(storage: &dyn Storage, key: &str) -> String {
     let text = storage.read(key).ok().flatten().unwrap_or_default();
     let version = text.strip_prefix(HEAD).and_then(|rest| rest.split([',', '\n']).next());

@@ -1,4 +1,4 @@
-//! What the page says.
+//! UI strings of the protocol editor.
 
 use faultline_script::challenges::Trouble;
 use faultline_script::search::{How, Hunted};
@@ -40,11 +40,11 @@ pub const WRITE: &str = "Write a new value";
 pub const READ: &str = "Read";
 pub const LIKE: &str = "Like";
 
-/// The three things that a program has to do.
+/// Two of the three checks. The other is the challenge's own goal.
 pub const ANSWERS: &str = "Everybody gets an answer when nothing breaks.";
 pub const SEARCHED: &str = "No run that we try breaks it.";
 
-/// For teachers.
+/// The homework form.
 pub const HOMEWORK: &str = "Set it as homework";
 pub const HOMEWORK_LEAD: &str =
     "Change what you like, and give students the link or a page with the element. Both hold the whole task.";
@@ -52,7 +52,7 @@ pub const PACKAGES: &str = "The challenge as it is, as a course package that rep
 pub const WITH_PROGRAM: &str = "Students begin with the program that stands above now";
 pub const WITH_RUN: &str = "Their program also has to withstand the run that is shown now";
 
-/// What to do next.
+/// Prompts for the next step.
 pub const BEGIN: &str =
     "This program runs on three servers. It works as long as nothing breaks. Press the button to see what breaks it.";
 pub const MEND: &str = "Now change the program so that this cannot happen. It runs again as you type.";
@@ -60,7 +60,7 @@ pub const WATCH: &str = "Watch it happen";
 pub const MENDED: &str = "This run no longer breaks it. Does another one? Press the button again.";
 pub const HAND_IN: &str = "To hand it in, copy the link: it holds your program.";
 
-/// The functions that are called, with when.
+/// The handlers that a script can define, and when each is called.
 pub const HANDLERS: [(&str, &str); 6] = [
     ("write(key, value)", "Somebody asks this server to save a value."),
     ("read(key)", "Somebody asks this server for a value."),
@@ -70,7 +70,7 @@ pub const HANDLERS: [(&str, &str); 6] = [
     ("stand()", "The server is to stand for election."),
 ];
 
-/// What a server can do and read.
+/// The built-in functions and variables.
 pub const WORDS: [(&str, &str); 10] = [
     ("reply(value)", "Answers the person or the server that asked, now or later."),
     ("send(others, what)", "Sends a message and expects nothing."),
@@ -86,7 +86,7 @@ pub const WORDS: [(&str, &str); 10] = [
 
 pub const LANGUAGE: &str = "It is a small part of JavaScript. Semicolons may be left out.";
 
-/// How a goal stands, for people who do not see its sign.
+/// Returns a check's status for screen readers.
 pub fn standing(is_good: Option<bool>) -> &'static str {
     match is_good {
         Some(true) => "Holds:",
@@ -95,7 +95,7 @@ pub fn standing(is_good: Option<bool>) -> &'static str {
     }
 }
 
-/// What became of the promise in the run that is shown.
+/// Formats a violation (`line` 0) or a runtime error, using the servers' display names.
 pub fn trouble(line: u16, text: &str) -> String {
     let text = named(text);
     let end = if text.ends_with(['.', '?', '!']) { "" } else { "." };
@@ -105,7 +105,7 @@ pub fn trouble(line: u16, text: &str) -> String {
     }
 }
 
-/// What the hunt has come to.
+/// Describes the result of a counterexample search.
 pub fn hunted(Hunted { found, n_runs, n_steps }: &Hunted) -> String {
     let runs = format!("{} run{}", grouped((*n_runs).into()), if *n_runs == 1 { "" } else { "s" });
     let Some(find) = found else {

@@ -1,8 +1,10 @@
-//! The servers that run the program: a program of their own, in a thread beside the page (`crates/worker`). Whatever
-//! somebody has written, the page goes on. One that does not answer is ended, and another one started.
+//! Client for the Web Worker that runs the user's script (`crates/script-worker`).
 //!
-//! Under `trunk serve` nothing stands beside the page. Then its own program has the language, and answers step by step
-//! ([`within`]): programs have limits, so no step takes long.
+//! The page stays responsive whatever the script does. A worker that stops responding is terminated, and the next
+//! request starts a new one.
+//!
+//! Under `trunk serve` there is no worker. The page's own wasm bundle then includes the interpreter and runs it in
+//! slices on the main thread ([`within`]). Scripts have resource limits, so no slice takes long.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -14,18 +16,18 @@ use yew::Callback;
 
 use crate::platform::jobs::web_worker::{self, Thread};
 
-/// Where the script of the servers is, from the folder of the program.
+/// Path of the worker script, relative to the wasm bundle's folder.
 const SCRIPT: &str = "worker/worker.js";
-/// What ends what is going on.
+/// Message that cancels the running search.
 const STOP: &str = "stop";
-/// How long an answer may take before the servers are taken for stuck, in milliseconds. The first one includes the
-/// download.
+/// Time without a response, in milliseconds, after which the worker is considered stuck. For the first request it
+/// includes the download.
 const PATIENCE_MS: u32 = 20_000;
 
-/// Hears what is answered; nothing if the servers are not there or got stuck.
+/// Response callback. Receives `None` if the worker is unavailable or stuck.
 pub type OnAnswer = Callback<Option<Answer>>;
 
-/// The way to the servers, which start with the first question.
+/// Handle to the script worker, which starts on the first request.
 #[derive(Clone, Default)]
 pub struct Servers(Rc<Inner>);
 
@@ -38,14 +40,14 @@ struct Inner {
 
 struct Asked {
     number: u32,
-    /// Whether it is answered step by step.
+    /// Whether the request sends progress updates and can be cancelled.
     is_long: bool,
     on_answer: OnAnswer,
     patience: Timeout,
 }
 
 impl Servers {
-    /// Asks a question. One that takes long is answered step by step, and ends the last such one.
+    /// Sends a request. A long-running request reports progress and cancels the previous long-running one.
     pub fn ask(&self, question: &str, is_long: bool, on_answer: OnAnswer) {
         let number = self.0.n_asked.get() + 1;
         self.0.n_asked.set(number);
@@ -62,7 +64,7 @@ impl Servers {
         }
     }
 
-    /// Ends what takes long; it is not answered any more.
+    /// Cancels the long-running request. Its callback is not called again.
     pub fn stop(&self) {
         self.0.asked.borrow_mut().retain(|asked| !asked.is_long);
         if self.0.running.borrow().is_some() {
@@ -79,7 +81,7 @@ impl Servers {
     }
 }
 
-/// Gives up once nothing was answered for so long.
+/// Starts the timer that terminates an unresponsive worker.
 fn patience(inner: &Rc<Inner>) -> Timeout {
     let inner = Rc::downgrade(inner);
     Timeout::new(PATIENCE_MS, move || {
@@ -89,7 +91,7 @@ fn patience(inner: &Rc<Inner>) -> Timeout {
     })
 }
 
-/// Starts the servers. In the site in one file, `static/single.js` stands in for their thread.
+/// Starts the worker. In the single-file build, `static/single.js` emulates it.
 fn start(inner: &Rc<Inner>) -> Option<Thread> {
     let inner = Rc::downgrade(inner);
     let on_posted = move |posted: JsValue| {
@@ -100,7 +102,7 @@ fn start(inner: &Rc<Inner>) -> Option<Thread> {
     Thread::start(&(web_worker::folder()? + SCRIPT), Rc::new(on_posted))
 }
 
-/// The program of the page as its own servers, where it has all parts in it.
+/// Fallback that runs scripts on the main thread, in builds that include the interpreter.
 #[cfg(feature = "texts")]
 mod within {
     use std::rc::Rc;
@@ -110,7 +112,7 @@ mod within {
 
     use super::{Inner, hear};
 
-    /// Answers a question, once the page has drawn what was typed.
+    /// Handles a request in a later task, so that the page can render the typed text first.
     pub fn answer(inner: &Rc<Inner>, number: u32, question: &str) {
         let (inner, question) = (inner.clone(), question.to_owned());
         Timeout::new(0, move || {
@@ -124,7 +126,7 @@ mod within {
     fn go_on(inner: &Rc<Inner>, number: u32, mut workshop: Workshop, answer: String) {
         let is_underway = answer.starts_with(UNDERWAY);
         hear(inner, Some(format!("{number}\n{answer}")));
-        // Whoever has stopped it does not wait any more.
+        // Stop if the request was cancelled.
         if is_underway && inner.asked.borrow().iter().any(|asked| asked.number == number) {
             let inner = inner.clone();
             Timeout::new(0, move || {
@@ -136,7 +138,7 @@ mod within {
     }
 }
 
-/// An answer has come: its number, a new line, and its text.
+/// Handles a worker message: the request id, a newline and the response.
 fn hear(inner: &Rc<Inner>, posted: Option<String>) {
     let answer = posted.as_deref().and_then(|posted| {
         let (number, text) = posted.split_once('\n')?;
@@ -144,7 +146,7 @@ fn hear(inner: &Rc<Inner>, posted: Option<String>) {
     });
     let Some((number, answer)) = answer else { return inner.give_up() };
     let mut asked = inner.asked.borrow_mut();
-    // Nobody waits any more for what was stopped.
+    // Ignore responses to cancelled requests.
     let Some(place) = asked.iter().position(|asked| asked.number == number) else { return };
     let on_answer = asked[place].on_answer.clone();
     match answer {
@@ -156,7 +158,7 @@ fn hear(inner: &Rc<Inner>, posted: Option<String>) {
 }
 
 impl Inner {
-    /// Ends the servers, and tells all who wait.
+    /// Terminates the worker and fails all pending requests.
     fn give_up(&self) {
         self.running.borrow_mut().take();
         let asked = self.asked.take();

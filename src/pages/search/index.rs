@@ -1,49 +1,48 @@
-//! What can be found, and the order in which it is: what has most of the words, the lab that shows it first.
+//! The search index and its ranking. Results are the entries that match the most query words, with labs first.
 
 use super::stemming::{is_telling, n_slips, stem, stems_of, words_of};
 use crate::content::{self, Line, Term, plain};
 use crate::pages::cards;
 use crate::platform::route::{Route, term_query};
 
-/// One thing that can be found.
+/// A searchable topic, lab, term or card.
 pub struct Entry {
     pub kind: &'static str,
     pub title: String,
     pub text: String,
-    /// Further words that lead here, and are not shown.
+    /// Extra search keywords that are not displayed.
     finds: String,
     pub route: Route,
-    /// The query that leads to its place on the page.
+    /// Query string that opens the entry on its page.
     pub query: String,
 }
 
-/// Everything that can be found.
+/// All searchable entries with their stems.
 pub struct Index {
     entries: Vec<(Entry, Stems)>,
 }
 
-/// What a search came to.
 pub struct Found<'a> {
-    /// The best first.
+    /// Matching entries, best first.
     pub entries: Vec<&'a Entry>,
-    /// Words that stand nowhere, each with the one that was looked for instead.
+    /// Spelling corrections, as (typed word, word searched for).
     pub mended: Vec<(String, String)>,
-    /// Whether the entries have every word that was looked for.
+    /// Whether the entries match every query word.
     pub is_whole: bool,
 }
 
-/// How well a word fits an entry.
+/// How well a query word matches an entry. The discriminant is its score.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Fit {
-    /// The entry has a longer word that begins so.
+    /// It is a prefix of a word in the entry.
     Begins = 1,
-    /// It stands in what the entry says.
+    /// It occurs in the entry's text.
     Text = 2,
-    /// It stands in its title, or it is one of the words that lead there.
+    /// It occurs in the title or the keywords.
     Name = 4,
 }
 
-/// An entry, by its stems.
+/// The stemmed words of an entry.
 struct Stems {
     title: Vec<String>,
     finds: Vec<String>,
@@ -73,7 +72,7 @@ impl Stems {
 }
 
 impl Index {
-    /// Everything of which the texts are there.
+    /// Indexes all content that has loaded so far.
     pub fn new() -> Index {
         let entries = entries().into_iter().map(|entry| {
             let stems = Stems::of(&entry);
@@ -82,10 +81,10 @@ impl Index {
         Index { entries: entries.collect() }
     }
 
-    /// Looks for words in any order, case and number.
+    /// Searches for words in any order, ignoring case and inflection.
     pub fn find(&self, typed: &str) -> Found<'_> {
         let (sought, mended) = self.sought(typed);
-        // `slo` is a word of its own, and so it is not the beginning of `slow`.
+        // A short query that is itself a word does not match as a prefix: `slo` must not find `slow`.
         let least = |word: &String| if word.len() < 4 && self.is_word(word) { Fit::Text } else { Fit::Begins };
         let sought: Vec<(String, Fit)> = sought.into_iter().map(|word| (word.clone(), least(&word))).collect();
         let fits = |stems: &Stems| -> Vec<Fit> {
@@ -104,12 +103,12 @@ impl Index {
         Found { entries, mended, is_whole: n_most == sought.len() }
     }
 
-    /// Whether a stem is that of a whole word somewhere.
+    /// Returns whether any entry contains the stem as a whole word.
     fn is_word(&self, stem: &str) -> bool {
         self.entries.iter().any(|(_, stems)| stems.fit(stem) > Some(Fit::Begins))
     }
 
-    /// The stems that are looked for, and which words were misspelt.
+    /// Returns the stems to search for, and the spelling corrections applied.
     fn sought(&self, typed: &str) -> (Vec<String>, Vec<(String, String)>) {
         let words = words_of(typed);
         let telling: Vec<String> = words.iter().filter(|word| is_telling(word)).cloned().collect();
@@ -130,7 +129,7 @@ impl Index {
         (sought, mended)
     }
 
-    /// The words, with two that are one word elsewhere written as that one: `heart beat`.
+    /// Joins adjacent words that form an indexed compound, such as `heart beat`.
     fn joined(&self, words: Vec<String>) -> Vec<String> {
         let mut joined: Vec<String> = Vec::new();
         for word in words {
@@ -143,14 +142,15 @@ impl Index {
         joined
     }
 
-    /// Two words that were written as one, such as `loadbalancer`.
+    /// Splits a word into two indexed words, such as `loadbalancer`.
     fn two_words(&self, word: &str) -> Option<[String; 2]> {
         let cuts = (3..word.len().saturating_sub(2)).filter(|at| word.is_char_boundary(*at));
         let mut parts = cuts.map(|at| [stem(&word[..at]), stem(&word[at..])]);
         parts.find(|parts| parts.iter().all(|part| self.is_word(part))).map(|parts| parts.map(str::to_owned))
     }
 
-    /// The word that was probably meant: the first of those with the fewest slips. Short words are too much alike.
+    /// Corrects a typo to the first indexed word with the smallest edit distance. Short words are too similar to
+    /// correct.
     fn meant(&self, word: &str) -> Option<String> {
         let mut n_fewest = match word.len() {
             0..4 => return None,
@@ -172,10 +172,10 @@ impl Index {
     }
 }
 
-/// How far up an entry stands: a lab that has the words themselves comes first.
+/// Scores an entry; higher is better. A lab that matches on whole words ranks first.
 fn rank(entry: &Entry, stems: &Stems, fits: &[Fit]) -> usize {
     if fits.is_empty() {
-        return 0; // in teaching order
+        return 0; // empty query: keep teaching order
     }
     let is_lab = entry.kind == LAB && fits.iter().all(|fit| *fit > Fit::Begins);
     let is_whole_title = stems.title.len() == fits.len() && fits.iter().all(|fit| *fit == Fit::Name);
@@ -185,7 +185,7 @@ fn rank(entry: &Entry, stems: &Stems, fits: &[Fit]) -> usize {
 
 const LAB: &str = "Lab";
 
-/// Everything that can be found, in teaching order.
+/// Lists all searchable entries in teaching order.
 fn entries() -> Vec<Entry> {
     let (terms, prompts, finds) = fetched();
     let leads_to = |id: &str| finds.iter().find(|line| line.id == id).map_or("", |line| line.text.as_str());
@@ -215,7 +215,7 @@ fn entries() -> Vec<Entry> {
     });
     let cards = prompts.iter().filter_map(|prompt| Some((content::topic_of_card(&prompt.id)?, prompt)));
     let cards = cards.map(|(topic, prompt)| Entry {
-        // A card's name says what it is about where the question must not.
+        // A card's id names its subject even if the question must not give it away.
         finds: format!("{} {}", prompt.id.replace('-', " "), leads_to(&prompt.id)),
         query: cards::card_query(&prompt.id),
         ..entry("Card", &prompt.text, topic.title, Route::TopicCards(topic))
@@ -223,7 +223,7 @@ fn entries() -> Vec<Entry> {
     topics.chain(labs).chain(terms).chain(cards).collect()
 }
 
-/// The terms, the questions of all cards and what leads to labs, if that is there; nothing in what is prerendered.
+/// Returns the terms, card questions and keywords that have loaded. All are empty during prerendering.
 fn fetched() -> (&'static [Term], &'static [Line], &'static [Line]) {
     if content::is_prerendering() { (&[], &[], &[]) } else { (content::terms(), content::prompts(), content::finds()) }
 }
@@ -232,7 +232,7 @@ fn fetched() -> (&'static [Term], &'static [Line], &'static [Line]) {
 mod tests {
     use super::*;
 
-    /// What a search shows first, and what it says of the words.
+    /// Describes a query's top result and any corrections.
     fn first(index: &Index, typed: &str) -> String {
         let found = index.find(typed);
         let entry =

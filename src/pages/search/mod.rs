@@ -1,7 +1,7 @@
-//! Everything on one page, filtered as one types.
+//! The search page: lists all content and filters it as the user types.
 //!
-//! Without wasm it is the index of topics and labs: terms and cards would be nearly all of the page, and stand in the
-//! glossary and with their topics. They are fetched when the page stands.
+//! The prerendered page lists only topics and labs. Terms and cards would make up most of its size, and are already
+//! prerendered in the glossary and the topic pages. They are fetched after the page has rendered.
 
 mod index;
 mod stemming;
@@ -16,7 +16,6 @@ use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::{self, Fields};
 use crate::ui::widgets::nothing;
 
-/// The search page.
 #[component]
 pub fn Search() -> Html {
     let site = use_site();
@@ -59,7 +58,7 @@ pub fn Search() -> Html {
     }
 }
 
-/// How many entries there are, and what was looked for if that is not what was typed.
+/// Reports the number of results and any spelling corrections.
 fn hits_sentence(found: &Found, typed: &str) -> String {
     let count = match found.entries.len() {
         0 => return format!("Nothing is called or mentions “{}”. Try a shorter word.", query::shortened(typed)),

@@ -1,13 +1,13 @@
-//! Words as a search compares them: without their endings, and close to those that somebody meant to type.
+//! Text processing for search: tokenisation, stop words, stemming and edit distance.
 
-/// Words that say nothing about what is looked for.
+/// Words that are ignored in queries.
 const EMPTY: &str = " a about after an and are as at be between but can difference do does for from happen happens has \
                      have how i if in into is it its many me much my need of on or our see should so than that the \
                      their them then there they this to versus vs was we were what when where which who why will with \
                      work works you your ";
 
-/// The words and signs of a text, in lower case: `R+W>N` is the same as `R + W > N`, and `read-repair` the same as
-/// `read repair`.
+/// Splits text into lower-case words and operators, so `R+W>N` equals `R + W > N` and `read-repair` equals `read
+/// repair`.
 pub fn words_of(text: &str) -> Vec<String> {
     let apart = |letter: char| match letter {
         '+' | '<' | '>' | '=' | '%' | '≤' | '≥' => format!(" {letter} "),
@@ -18,37 +18,39 @@ pub fn words_of(text: &str) -> Vec<String> {
     text.chars().map(apart).collect::<String>().split_whitespace().map(str::to_owned).collect()
 }
 
-/// What a text can be found by: its words without their endings. `time-out` is found as `timeout`, too.
+/// Returns the stems to index for a text. A hyphenated word is also indexed joined up, so `timeout` finds `time-out`.
 pub fn stems_of(text: &str) -> Vec<String> {
     let compounds = text.split_whitespace().filter(|word| word.contains('-')).map(|word| word.replace('-', ""));
     let compounds: Vec<String> = compounds.flat_map(|word| words_of(&word)).collect();
     words_of(text).iter().chain(&compounds).map(|word| stem(word).to_owned()).collect()
 }
 
-/// Whether a word says something about what is looked for.
+/// Returns whether a word is not a stop word.
 pub fn is_telling(word: &str) -> bool {
     !EMPTY.contains(&format!(" {word} "))
 }
 
-/// A word without its ending, so that `quorums` is `quorum` and `caching` is `cache`. It need not be a word itself.
+/// Strips inflectional suffixes, so `quorums` matches `quorum` and `caching` matches `cache`. The stem need not be a
+/// word.
 pub fn stem(word: &str) -> &str {
     let is_plural = !["ss", "us", "is"].iter().any(|ending| word.ends_with(ending));
     let one = if is_plural { without(word, &["s"]) } else { word };
     let mut stem = without(one, &["ing", "ed"]);
     let mut last = stem.bytes().rev();
     if stem.len() < one.len() && last.next().filter(|letter| !b"ls".contains(letter)) == last.next() {
-        stem = &stem[..stem.len() - 1]; // logging, dropped
+        stem = &stem[..stem.len() - 1]; // doubled consonant: logging, dropped
     }
     without(stem, &["ie", "e", "y"])
 }
 
-/// A word without the first of these endings that it has, unless less than three letters would be left.
+/// Strips the first matching suffix, unless fewer than three letters would remain.
 fn without<'a>(word: &'a str, endings: &[&str]) -> &'a str {
     let cut = endings.iter().find_map(|ending| word.strip_suffix(ending));
     cut.filter(|rest| rest.len() > 2).unwrap_or(word)
 }
 
-/// How many slips lie between two words: a letter too many, missing, wrong, or two that have changed places.
+/// Computes the restricted Damerau–Levenshtein distance: insertions, deletions, substitutions and adjacent
+/// transpositions.
 pub fn n_slips(a: &str, b: &str) -> usize {
     let (a, b): (Vec<char>, Vec<char>) = (a.chars().collect(), b.chars().collect());
     let mut rows = vec![(0..=b.len()).collect::<Vec<usize>>()];

@@ -1,6 +1,7 @@
-//! The end of the day's work: a small joy, and the first question of tomorrow.
+//! The "Done for today" screen: a short animation and a preview of tomorrow's first question.
 //!
-//! Ana and Ben stand on today's cards, a layer for each, on both sides of a fault. Now the layers meet again.
+//! In the animation, Ana and Ben stand on rock layers, one per card answered, on either side of a geological fault. The
+//! layers slide back into line.
 
 use std::rc::Rc;
 
@@ -18,27 +19,26 @@ use crate::ui::flashcard::when;
 use crate::ui::format::counted;
 use crate::viz::avatar::{Mood, face};
 
-/// After how many milliseconds the layers move, and after how many more Ana and Ben are glad.
+/// Delays in milliseconds: before the layers move, then before Ana and Ben smile.
 const MEET_MS: [u32; 2] = [600, 1_300];
-/// More layers would touch each other.
+/// Maximum number of layers. More would overlap.
 const N_LAYERS_MAX: usize = 32;
 
-/// What was done today, and what is next.
+/// Today's results and what is due next.
 #[derive(Properties, PartialEq, Clone)]
 pub struct DoneProps {
     pub progress: Rc<Progress>,
-    /// How many cards were answered today, and how many of them were not known at some try.
+    /// Number of cards answered today. `n_missed` of them were wrong at least once.
     pub n_done: usize,
     pub n_missed: usize,
-    /// What tomorrow begins with, and how many cards it brings; none if nothing comes then.
+    /// Tomorrow's first card and queue length, or `None` if the queue is empty.
     pub tomorrow: Option<(&'static str, usize)>,
-    /// After how many days something comes, and how much of it was seen before.
+    /// Days until the next non-empty queue, and the number of reviews in it.
     pub next: Option<(u32, usize)>,
-    /// What there is for whoever wants more now.
+    /// Buttons for extra study.
     pub more: Html,
 }
 
-/// The end of the day.
 #[component]
 pub fn Done(props: &DoneProps) -> Html {
     let first = props.tomorrow.map(|(card, _)| card);
@@ -69,7 +69,7 @@ pub fn Done(props: &DoneProps) -> Html {
     }
 }
 
-/// How the day went.
+/// Summarises today's results.
 fn held(n_done: usize, n_missed: usize) -> String {
     let n_held = n_done.saturating_sub(n_missed);
     match (n_done, n_missed) {
@@ -97,7 +97,7 @@ struct LayersProps {
     n_missed: usize,
 }
 
-/// The layers on both sides of a fault, which move until they meet.
+/// The animation of rock layers realigning across a fault.
 #[component]
 fn Layers(props: &LayersProps) -> Html {
     let stage = use_state(|| 0_usize);

@@ -1,7 +1,7 @@
-//! Studying: the cards that are due today, one at a time, and when there are no more, until when there is peace.
+//! The spaced repetition quiz: asks today's due cards one at a time, then shows when the next ones are due.
 //!
-//! What to ask is computed from the reviews before each card (`crate::study`); the page keeps only which card is asked
-//! and which reviews it could take back. The link names a topic (`?topic=quorums`) if not all are meant.
+//! The queue is recomputed from the review log before each card (`study::scheduler`). The page keeps only the current
+//! card and an undo stack of reviews. The query string can restrict it to one topic (`?topic=quorums`).
 
 mod done;
 mod onboarding;
@@ -27,29 +27,28 @@ use crate::ui::flashcard::Question;
 use crate::ui::notice::link_notes;
 use crate::ui::widgets::{nothing, select, tool};
 
-/// What is asked.
+/// State of the study session at the current card.
 #[derive(Clone)]
 struct Turn {
-    /// Counts the turns: the same card can be asked twice.
+    /// Counts the questions shown. It serves as a key, because the same card can be asked twice.
     n: usize,
     now: Moment,
-    /// None if nothing more comes today.
+    /// `None` once today's queue is empty.
     card: Option<&'static str>,
-    /// The reviews of this visit, each with the turn it was given in, for taking them back.
+    /// This visit's reviews, each with the `n` at which it was given.
     given: Vec<(usize, Review)>,
     more: More,
 }
 
-/// What the student wants beyond the day's cards.
+/// Extra study that the student requested beyond the daily queue.
 #[derive(Clone, Default, PartialEq)]
 struct More {
-    /// A day, and how many cards may be new on it.
+    /// A raised new-card limit and the day it applies to.
     new: Option<(Day, usize)>,
-    /// Mistakes that are asked once more, the last one first.
+    /// Missed cards to repeat, taken from the end.
     mistakes: Vec<&'static str>,
 }
 
-/// The page.
 #[component]
 pub fn Study() -> Html {
     let site = use_site();
@@ -65,7 +64,7 @@ pub fn Study() -> Html {
         let chosen = (desk.handle.aim.clone(), desk.handle.progress.pace);
         use_effect_with((topic, is_read, known.clone(), chosen), move |(_, is_read, ..)| {
             if *is_read {
-                // Those of another topic may be among the mistakes.
+                // The queued mistakes may belong to another topic.
                 let more = More { mistakes: Vec::new(), ..desk.more() };
                 desk.go_on(&desk.handle.progress, desk.given(), more);
             }
@@ -80,7 +79,7 @@ pub fn Study() -> Html {
     };
     let card = desk.turn.as_ref().and_then(|turn| turn.card);
     let loading = use_loading(card.and_then(content::topic_of_card).map(Pack::Cards).into_iter().collect());
-    // Each question leads the focus to itself: the keys of a card work where the focus is.
+    // Move focus to each question, because the card's keyboard shortcuts need it.
     let is_there = card.is_none_or(|id| content::card(id).is_some());
     use_effect_with((desk.turn.as_ref().map(|turn| turn.n), is_there), |(asked, is_there)| {
         if asked.is_some() && *is_there {
@@ -98,7 +97,7 @@ pub fn Study() -> Html {
         })
     };
     let now = desk.turn.as_ref().map(|turn| turn.now);
-    // A link to a topic asks for its cards, and so does whoever shows the page in a frame.
+    // Skip onboarding if the URL names a topic or the page is embedded.
     let is_first = is_first_visit(&desk.handle.progress, now) && topic.is_none() && !embed::is_on();
     let work = || {
         html! {
@@ -135,7 +134,7 @@ pub fn Study() -> Html {
     }
 }
 
-/// The topic that a link names, and what could not be used.
+/// Returns the topic named by the query, and any query warnings.
 fn asked_topic(query: &str, known: &[&'static Topic]) -> (Option<&'static Topic>, Vec<Note>) {
     let mut fields = Fields::parse(query);
     let find = |id: &str| known.iter().copied().find(|topic| topic.id == id);
@@ -153,7 +152,7 @@ fn choose_topic(site: &Site, topic: Option<&'static Topic>, known: &[&'static To
     select("Topic", options.collect(), topic.map_or("", |topic| topic.id), on_select)
 }
 
-/// What to ask on the day of a moment, of all topics that are known or of one of them.
+/// Computes the queue for the day of `now`, for all topics or only `topic`.
 fn plan(
     progress: &Progress,
     now: Moment,
@@ -162,7 +161,7 @@ fn plan(
     known: &[&'static Topic],
     aim: &[String],
 ) -> Plan<'static> {
-    // Whoever chooses a topic wants its new cards, whatever the exam is on.
+    // An explicitly chosen topic supplies new cards even if it is not among the selected topics.
     let chosen = topic.filter(|_| !aim.is_empty()).map(|topic| topic.id.to_owned());
     let aim: Vec<String> = aim.iter().cloned().chain(chosen).collect();
     let schedule = schedule(known, &aim, progress, now);
@@ -170,13 +169,13 @@ fn plan(
     schedule.allowing(n_new).plan(|id| topic.is_none_or(|topic| content::is_of(topic, id)))
 }
 
-/// The student's place, and what leads on from it.
+/// The session's state and the actions that advance it.
 #[derive(Clone)]
 struct Desk {
     handle: ProgressHandle,
     turn: UseStateHandle<Option<Turn>>,
     topic: Option<&'static Topic>,
-    /// Those of the site, and the reader's own decks.
+    /// The built-in topics and the user's decks.
     known: Rc<Vec<&'static Topic>>,
 }
 
@@ -193,7 +192,7 @@ impl Desk {
         plan(progress, now, more, self.topic, &self.known, &self.handle.aim)
     }
 
-    /// Asks what comes next by the reviews, which may be newer than those of the last rendering.
+    /// Shows the next card according to `progress`, which may be newer than the last render.
     fn go_on(&self, progress: &Progress, given: Vec<(usize, Review)>, mut more: More) {
         let now = browser::moment();
         let next = || self.plan(progress, now, &more).queue.first().copied();
@@ -202,7 +201,7 @@ impl Desk {
         self.ask(card, now, given, more);
     }
 
-    /// Asks what comes next.
+    /// Shows the next card.
     fn next(&self) {
         self.go_on(&self.handle.progress, self.given(), self.more());
     }
@@ -212,12 +211,12 @@ impl Desk {
         self.turn.set(Some(Turn { n, now, card, given, more }));
     }
 
-    /// A card without choices is over when its student has said how well it was known. One with choices stays: what was
-    /// chosen is to be read.
+    /// Handles a review. A self-graded card advances immediately. An auto-graded one stays, so that the student can
+    /// read the feedback.
     fn on_review(&self, review: Review) {
         let n = self.turn.as_ref().map_or(0, |turn| turn.n);
         let mut given = self.given();
-        // A second thought replaces the first.
+        // Re-rating the same question replaces the earlier review.
         given.pop_if(|(turn, _)| *turn == n);
         given.push((n, review.clone()));
         match (review.how, &*self.turn) {
@@ -236,7 +235,7 @@ impl Desk {
         self.turn.as_ref().is_some_and(|turn| !turn.given.is_empty())
     }
 
-    /// Takes the last review back and asks its card again.
+    /// Undoes the last review and asks its card again.
     fn undo(&self) {
         let mut given = self.given();
         if let Some((_, review)) = given.pop() {
@@ -247,7 +246,7 @@ impl Desk {
         }
     }
 
-    /// How much there is to do, and how much of it is done.
+    /// Renders the remaining counts and the progress bar.
     fn head(&self, plan: Option<&Plan>) -> Html {
         let Some((turn, plan)) = self.turn.as_ref().zip(plan) else { return nothing() };
         let n_again = turn.more.mistakes.len();
@@ -300,7 +299,7 @@ impl Desk {
         html! { <Question key={turn.n} {card} {place} {on_review} {on_next} /> }
     }
 
-    /// The end of the day's work, when there is more, and what there is for whoever wants more now.
+    /// Renders the end-of-day screen, with the next due date and options for extra study.
     fn done(&self, plan: &Plan<'static>, turn: &Turn) -> Html {
         let mut mistakes = plan.missed.clone();
         mistakes.reverse();

@@ -1,4 +1,4 @@
-//! What the quiz asks at the first visit: when the exam is, and on which topics. "No exam" needs no other choice.
+//! Onboarding form for the first visit to the quiz: asks for the exam date and topics. "No exam" skips both.
 
 use std::rc::Rc;
 
@@ -12,7 +12,7 @@ use crate::study::progress::{Pace, Progress, use_progress};
 use crate::study::scheduler::{Day, Moment, forecast, minutes};
 use crate::ui::format::counted;
 
-/// How many cards there are to repeat for each new one, with that one.
+/// Total answers per new card, including its later reviews.
 const WITH_REPEATING: usize = 5;
 
 #[derive(Properties, PartialEq)]
@@ -21,7 +21,6 @@ pub struct FirstProps {
     pub today: Day,
 }
 
-/// The question.
 #[component]
 pub fn First(props: &FirstProps) -> Html {
     let handle = use_progress();
@@ -78,7 +77,7 @@ pub fn First(props: &FirstProps) -> Html {
     }
 }
 
-/// What the choice means for a day.
+/// Describes the daily workload for the chosen topics and exam date.
 fn day_sentence(
     chosen: &[&'static Topic],
     known: &[&'static Topic],
@@ -106,7 +105,7 @@ fn day_sentence(
     format!("{cards} in {days}: {} a day, about {minutes} with repeating.", counted(n_new, "new card"))
 }
 
-/// Whether the question is to be asked: nobody has answered a card here, or chosen how to study.
+/// Returns whether to show onboarding: there are no reviews and the study settings were never changed.
 pub fn is_first_visit(progress: &Progress, now: Option<Moment>) -> bool {
     now.is_some() && progress.reviews().is_empty() && progress.pace.at == 0
 }

@@ -1,4 +1,4 @@
-//! Choosing single cards: a search, and a box to tick for each card that it finds.
+//! Picker for individual cards: a search field and a checkbox for each match.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -10,25 +10,25 @@ use crate::study::export;
 use crate::study::practice::Asked;
 use crate::ui::widgets::{button, nothing};
 
-/// So many cards are shown at first, and so many more each time.
+/// Number of cards shown initially and added by "Show more cards".
 const N_SHOWN: usize = 50;
 
 #[derive(Properties)]
 pub struct PickerProps {
     pub selection: Selection,
     pub known: Vec<&'static Topic>,
-    /// Takes these cards, or leaves them out.
+    /// Selects or deselects the given cards.
     pub on_tick: Callback<(Vec<Entry>, bool)>,
 }
 
-/// `on_tick` is made anew with each rendering, as is what it does.
+/// Never equal, because the callback is recreated with new behaviour on every render.
 impl PartialEq for PickerProps {
     fn eq(&self, _: &Self) -> bool {
         false
     }
 }
 
-/// The search and its cards. A component of its own, so that the sheet is not drawn anew with each letter.
+/// The search field and its results. A separate component, so that typing does not re-render the worksheet.
 #[component]
 pub fn Picker(props: &PickerProps) -> Html {
     let PickerProps { selection, known, on_tick } = props;
@@ -87,7 +87,8 @@ fn typing(words: &UseStateSetter<String>, n_shown: &UseStateSetter<usize>) -> Ca
     })
 }
 
-/// The cards with all words of a search. Where none is typed, those of the topics that cards are taken of, or of all.
+/// Returns the cards that contain all search words. An empty search lists the selection's topics, or all topics if
+/// there are none.
 fn found(words: &str, selection: &Selection, known: &[&'static Topic]) -> Vec<Entry> {
     let words = words.to_ascii_lowercase();
     let sources = selection.sources(known);
@@ -108,7 +109,7 @@ fn line(entry: &Entry, is_on: bool, on_tick: &Callback<(Vec<Entry>, bool)>) -> H
         let field: HtmlInputElement = event.target_unchecked_into();
         on_tick.emit((vec![(topic, card)], field.checked()));
     });
-    // With the numbers of the sheet.
+    // Use the same numbers as the worksheet.
     let prompt =
         Asked::of(card, export::SEED).map_or_else(|| plain(&card.prompt), |asked| plain(&asked.text(&card.prompt)));
     html! {

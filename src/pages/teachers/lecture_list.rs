@@ -1,4 +1,4 @@
-//! The labs as a lecturer chooses among them: how long each takes, what it teaches, and the way to the hall's screen.
+//! The list of labs for lecturers: duration, learning goal and a link to presenter mode.
 
 use yew::prelude::*;
 
@@ -8,7 +8,7 @@ use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::ui::presenter_link;
 
-/// The story of each lab, before a lecture hall. A press also asks for the whole screen.
+/// Renders links that open each lab's story in presenter mode. A click also requests fullscreen.
 pub fn halls() -> Html {
     let onclick = Callback::from(|event: MouseEvent| {
         let is_followed = event.default_prevented();

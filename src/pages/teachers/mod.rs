@@ -1,5 +1,5 @@
-//! For teachers: a selection of cards as a file for Anki, Moodle and others, or as a sheet to print. The link carries
-//! the selection.
+//! The page for teachers: exports a selection of cards for Anki, Moodle and other tools, or as a printable worksheet.
+//! The selection is kept in the query string.
 
 mod card_picker;
 mod lecture_list;
@@ -28,7 +28,7 @@ use crate::ui::widgets::{once_running, select};
 use card_picker::Picker;
 use selection::{Entry, KINDS, Kinds, Selection};
 
-/// What each file does, for who has not seen one.
+/// Help text for each export format.
 const WHAT_THEY_ARE: [(&str, &str); 5] = [
     (
         "Anki",
@@ -51,7 +51,6 @@ const WHAT_THEY_ARE: [(&str, &str); 5] = [
     ("Paper", "the questions below, with or without their answers. Links in the files lead back to this site."),
 ];
 
-/// The page.
 #[component]
 pub fn TeachersPage() -> Html {
     let site = use_site();
@@ -116,7 +115,7 @@ pub fn TeachersPage() -> Html {
     }
 }
 
-/// What there is, in the order of a lecturer's week.
+/// Renders an overview of the features, in the order a lecturer would use them.
 fn week() -> Html {
     html! {
         <dl class="week">
@@ -148,7 +147,7 @@ fn week() -> Html {
     }
 }
 
-/// What lecturers have to know before they use it.
+/// Renders the licence, privacy and accessibility statements.
 fn terms() -> Html {
     html! {
         <section aria-labelledby="terms">
@@ -171,11 +170,11 @@ fn terms() -> Html {
     }
 }
 
-/// What is said where a change would make a link that nobody can open.
+/// Error shown if a change would make the query string too long.
 const NO_ROOM: &str =
     "A link has no room for so many single cards. Tick their topic, and untick the cards you do not want.";
 
-/// Topics, kinds of card, single cards, and whether the sheet has the answers.
+/// Renders the form for topics, card kinds, individual cards and whether to print answers.
 fn choosing(
     selection: &Selection,
     known: &[&'static Topic],
@@ -215,7 +214,7 @@ fn choosing(
     }
 }
 
-/// A file of each format, and the printer.
+/// Renders a download button for each format, and the print button.
 fn formats(is_possible: bool, save: impl Fn(Format) + Clone + 'static) -> Html {
     let file = |format: Format| {
         let save = save.clone();
@@ -237,7 +236,7 @@ fn formats(is_possible: bool, save: impl Fn(Format) + Clone + 'static) -> Html {
     }
 }
 
-/// The questions as they are printed.
+/// Renders the printable worksheet.
 fn sheet(cards: &[Entry], sources: &[&'static Topic], has_answers: bool, loading: Option<&Loading>) -> Html {
     if let Some(loading) = loading {
         return loading.view();
@@ -267,7 +266,7 @@ fn entry(card: &'static Card, has_answers: bool) -> Html {
         let mark = if has_answers && *at == 0 { "✓ " } else { "" };
         html! { <li key={*at}>{ mark }{ definition(text) }</li> }
     };
-    // Paper draws no numbers: it has those of the files.
+    // A printed numeric card uses the same fixed seed as the exported files.
     let asked = Asked::of(card, export::SEED);
     let shown = |text: &[Inline]| match &asked {
         Some(asked) => definition(&asked.text(text)),

@@ -1,12 +1,12 @@
-//! Which cards a teacher takes along, as the link says it.
+//! The teacher's card selection and its query string.
 //!
 //! ```text
 //! ?topics=cap,quorums&without=cap-letters&cards=two-generals&kinds=choices&answers=yes
 //! ```
 //!
-//! These are whole topics, less some of their cards, and single cards of other topics. A single card is taken whatever
-//! its kind is. The link has no room for thousands of names, so a topic whose cards are all ticked stands there as a
-//! whole.
+//! A selection is a set of topics, minus excluded cards, plus individual cards from other topics. Individual cards
+//! ignore the `kinds` filter. A URL cannot hold thousands of ids, so a topic whose cards are all selected is stored as
+//! the topic.
 
 use crate::content::{self, Card, Pack, Topic};
 use crate::pages::topic_checkboxes::toggled;
@@ -14,13 +14,13 @@ use crate::platform::query::{self, Fields, Note, shortened};
 use crate::platform::query_values::{Choices, choice_word, take_choice};
 use crate::study::exam::{take_topics, topics_pair};
 
-/// Which cards of a topic are taken.
+/// Filter on the kind of card.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Kinds {
     All,
-    /// Those with choices.
+    /// Multiple-choice cards.
     Choices,
-    /// Those without.
+    /// Cards without choices.
     Recall,
 }
 
@@ -29,21 +29,21 @@ pub const KINDS: Choices<Kinds> = &[("all", Kinds::All), ("choices", Kinds::Choi
 /// A card with its topic.
 pub type Entry = (&'static Topic, &'static Card);
 
-/// What the link says.
+/// The selected cards and export options.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Selection {
     pub topics: Vec<&'static Topic>,
-    /// Cards that are taken by themselves.
+    /// Ids of individually included cards.
     cards: Vec<&'static str>,
-    /// Cards that their topic is taken without.
+    /// Ids of cards excluded from the selected topics.
     without: Vec<&'static str>,
     pub kinds: Kinds,
-    /// Whether the sheet has the answers.
+    /// Whether the worksheet includes the answers.
     pub has_answers: bool,
 }
 
 impl Selection {
-    /// Reads a link; `known` are the topics that it can name.
+    /// Parses a query, which may refer to any of `all_topics`.
     pub fn from_query(query: &str, known: &[&'static Topic]) -> (Selection, Vec<Note>) {
         let mut fields = Fields::parse(query);
         let ours: Vec<&'static Topic> = content::open_topics().collect();
@@ -73,7 +73,7 @@ impl Selection {
         query::write(&pairs)
     }
 
-    /// The topics that it has cards of, in their order.
+    /// Returns the topics that contribute cards, in the order of `all_topics`.
     pub fn sources(&self, known: &[&'static Topic]) -> Vec<&'static Topic> {
         let is_source = |topic: &&'static Topic| {
             self.topics.contains(topic) || self.cards.iter().any(|id| content::is_of(topic, id))
@@ -81,12 +81,12 @@ impl Selection {
         known.iter().copied().filter(is_source).collect()
     }
 
-    /// The cards of it whose texts are there.
+    /// Returns the selected cards that have loaded.
     pub fn entries(&self, known: &[&'static Topic]) -> Vec<Entry> {
         entries(&self.sources(known)).into_iter().filter(|entry| self.has(entry)).collect()
     }
 
-    /// Whether a card is taken.
+    /// Returns whether a card is selected.
     pub fn has(&self, (topic, card): &Entry) -> bool {
         let is_wanted = match self.kinds {
             Kinds::All => true,
@@ -97,7 +97,7 @@ impl Selection {
         self.cards.contains(&id) || is_wanted && self.topics.contains(topic) && !self.without.contains(&id)
     }
 
-    /// Takes a whole topic, or none of it.
+    /// Selects or deselects a whole topic.
     pub fn tick_topic(&mut self, topic: &'static Topic, is_on: bool, known: &[&'static Topic]) {
         for ids in [&mut self.cards, &mut self.without] {
             ids.retain(|id| !content::is_of(topic, id));
@@ -105,7 +105,7 @@ impl Selection {
         self.topics = toggled(known, &self.topics, topic, is_on);
     }
 
-    /// Takes some cards, or leaves them out.
+    /// Selects or deselects individual cards.
     pub fn tick(&mut self, entries: &[Entry], is_on: bool, known: &[&'static Topic]) {
         for entry in entries {
             let id = entry.1.id.as_str();
@@ -122,7 +122,7 @@ impl Selection {
         }
     }
 
-    /// Names a topic as a whole, if all or none of its cards are taken.
+    /// Replaces a topic's card ids with the topic itself if all or none of its cards are selected.
     fn shorten(&mut self, topic: &'static Topic, known: &[&'static Topic]) {
         let all = entries(&[topic]);
         let n = all.iter().filter(|entry| self.has(entry)).count();
@@ -132,7 +132,7 @@ impl Selection {
     }
 }
 
-/// The cards of some topics whose texts are there.
+/// Returns the loaded cards of `topics`.
 pub fn entries(topics: &[&'static Topic]) -> Vec<Entry> {
     let of = |topic: &&'static Topic| {
         let (topic, texts) = (*topic, Pack::Cards(topic).texts());
@@ -141,7 +141,7 @@ pub fn entries(topics: &[&'static Topic]) -> Vec<Entry> {
     topics.iter().flat_map(of).collect()
 }
 
-/// The cards that a link names, as they are known.
+/// Consumes a list of card ids. Unknown ids become warnings.
 fn take_cards(fields: &mut Fields, key: &str, known: &[&'static Topic]) -> Vec<&'static str> {
     let text = fields.take_text(key).unwrap_or_default();
     let mut found = Vec::new();
@@ -221,11 +221,11 @@ mod tests {
         selection.tick(&cap_cards[..1], true, &known);
         selection.tick(&quorum_cards[..2], false, &known);
         assert_eq!(selection.to_query(), "topics=cap");
-        // All of a topic is the topic, and none of it is not.
+        // Selecting or deselecting every card collapses to the topic.
         selection.tick(&quorum_cards, true, &known);
         selection.tick(&cap_cards, false, &known);
         assert_eq!(selection.to_query(), "topics=quorums");
-        // The box of a topic counts for all of its cards.
+        // A topic's checkbox overrides its individual cards.
         selection.tick(&quorum_cards[..2], false, &known);
         selection.tick_topic(quorums, false, &known);
         assert_eq!(selection.to_query(), "topics=");

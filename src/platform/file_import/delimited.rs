@@ -1,25 +1,24 @@
-//! The rows of a table with commas, semicolons, tabs or bars between its cells, each cell with its place. The model
-//! reads the cells ([`faultline_model::table`]), as it does those of lists of keys.
+//! Reads and writes delimited text (comma, semicolon, tab or pipe), tracking each cell's position. Cell parsing is
+//! shared with key lists through [`faultline_model::csv`].
 //!
-//! Blank rows are passed over. A quote that is not closed costs its line alone: the lines after it are read again as
-//! rows of their own.
+//! Blank rows are skipped. An unclosed quote loses only its own line: parsing resumes on the next.
 
 use faultline_model::csv::{BadQuote, Form, cell_length, unquote};
 
 use super::Unread;
 use super::{Fault, Place, TEXT_MAX};
 
-/// A row's texts, each with its place.
+/// A row's cells, each with its position.
 pub type Row = Vec<(String, Place)>;
 
-/// What separates cells. The last ones stand in few texts.
+/// The candidate separators. The later ones are rare in ordinary text.
 pub const SEPARATORS: [char; 4] = [',', ';', '\t', '|'];
 
-/// The rows of a text that are not blank, one by one, or what is wrong with them.
+/// An iterator over the non-blank rows of a text, or their errors.
 #[derive(Clone)]
 pub struct Rows<'a> {
     rest: &'a str,
-    /// Of what is to come, from 1.
+    /// The one-based number of the next line.
     line: usize,
     separator: char,
 }
@@ -43,7 +42,7 @@ impl<'a> Rows<'a> {
         Rows { rest: text, line: 1, separator }
     }
 
-    /// The rows from a line on.
+    /// Skips ahead to a line.
     pub fn skip_to(mut self, line: usize) -> Rows<'a> {
         while self.line < line {
             self.rest = self.rest.split_once('\n').map_or("", |(_, rest)| rest);
@@ -62,7 +61,7 @@ impl<'a> Rows<'a> {
             match reader.cell(form) {
                 Ok(text) => row.push((text, place)),
                 Err(bad) => {
-                    // The lines after it are rows of their own.
+                    // Recover at the next line.
                     self.rest = start.split_once('\n').map_or("", |(_, rest)| rest);
                     self.line = first_line + 1;
                     return Err(Fault { place, what: bad.to_string() });
@@ -78,7 +77,7 @@ impl<'a> Rows<'a> {
     }
 }
 
-/// Reads the cells of a row.
+/// A cursor that parses the cells of a row.
 struct Cell<'a> {
     rest: &'a str,
     place: Place,
@@ -87,12 +86,12 @@ struct Cell<'a> {
 impl Cell<'_> {
     fn cell(&mut self, form: Form) -> Result<String, BadQuote> {
         let is_quoted = self.rest.trim_start_matches(' ').starts_with('"');
-        // A text can have that many characters; beyond, a quote was forgotten.
+        // A quoted cell longer than this must be missing its closing quote.
         let reach = if is_quoted { self.rest.char_indices().nth(2 * TEXT_MAX) } else { None };
         let within = &self.rest.as_bytes()[..reach.map_or(self.rest.len(), |(at, _)| at)];
         let length = match cell_length(within, form) {
             Ok(length) => length,
-            // Cells that are copied from a spreadsheet have their own quotes as they stand.
+            // Cells pasted from a spreadsheet do not escape their quotes.
             Err(_) if form.separator == b'\t' => {
                 let length = self.rest.find(['\t', '\n']).unwrap_or(self.rest.len());
                 let text = self.rest[..length].to_owned();
@@ -107,7 +106,7 @@ impl Cell<'_> {
         Ok(String::from_utf8_lossy(&text).into_owned())
     }
 
-    /// Whether a separator stands here; then it is passed.
+    /// Consumes a separator. Returns whether there was one.
     fn skip(&mut self, separator: char) -> bool {
         let is_there = self.rest.starts_with(separator);
         if is_there {
@@ -121,7 +120,7 @@ impl Cell<'_> {
         self.go(end);
     }
 
-    /// Passes so many bytes.
+    /// Consumes a number of bytes and updates the position.
     fn go(&mut self, bytes: usize) {
         let (passed, rest) = self.rest.split_at(bytes);
         match passed.rsplit_once('\n') {
@@ -135,20 +134,20 @@ impl Cell<'_> {
     }
 }
 
-/// What a file begins with, so that Excel reads it as UTF-8.
+/// The byte order mark, which makes Excel read a file as UTF-8.
 pub const MARK: char = '\u{feff}';
 
-/// Whether a spreadsheet may run a cell as a formula, or would if there were no apostrophe before it.
+/// Returns whether a spreadsheet could run the cell as a formula, ignoring leading apostrophes.
 fn is_formula(cell: &str) -> bool {
     cell.trim_start_matches('\'').starts_with(['=', '+', '-', '@', '\t', '\r'])
 }
 
-/// A cell that no spreadsheet takes for a formula.
+/// Prefixes an apostrophe where needed to prevent CSV formula injection.
 pub fn guarded(cell: String) -> String {
     if is_formula(&cell) { format!("'{cell}") } else { cell }
 }
 
-/// A cell, in quotes where it needs them.
+/// Quotes a cell if necessary.
 pub fn cell(text: &str) -> String {
     if text.bytes().any(|byte| matches!(byte, b',' | b'"' | b'\n' | b'\r' | b'\t' | b'#')) {
         format!("\"{}\"", text.replace('"', "\"\""))
@@ -157,12 +156,12 @@ pub fn cell(text: &str) -> String {
     }
 }
 
-/// A line of a table for spreadsheets: no cell is taken for a formula.
+/// Formats a CSV line, with formulas escaped.
 pub fn line(row: Vec<String>) -> String {
     row.into_iter().map(|text| cell(&guarded(text))).collect::<Vec<_>>().join(",") + "\r\n"
 }
 
-/// The cell as it was before it was [`guarded`].
+/// Reverses [`escape_formula`].
 pub fn unguarded(cell: String) -> String {
     match cell.strip_prefix('\'') {
         Some(text) if is_formula(text) => text.to_owned(),
@@ -170,14 +169,14 @@ pub fn unguarded(cell: String) -> String {
     }
 }
 
-/// A backup as we wrote it, of one that a spreadsheet has saved again.
+/// Restores the original format of a backup that a spreadsheet has re-saved.
 ///
 /// # Errors
-/// The spreadsheet has rounded the times.
+/// Fails if the spreadsheet has rounded the timestamps.
 pub fn backup(text: String) -> Result<String, Unread> {
     for separator in SEPARATORS {
         let tidy = |(cell, _): &(String, Place)| cell.trim().trim_end_matches(".0").to_ascii_lowercase();
-        // A line with an open quote stays one that is damaged.
+        // Keep a line with an unclosed quote as a corrupt line.
         let rows = Rows::new(&text, separator).map(|row| match row {
             Ok(row) => row.iter().map(tidy).collect::<Vec<String>>(),
             Err(_) => vec!["?".to_owned()],
@@ -199,7 +198,7 @@ pub fn backup(text: String) -> Result<String, Unread> {
             } else if columns.is_empty() && !["faultline-progress", "settings"].contains(&row[0].as_str()) {
                 continue;
             } else if columns.is_empty() {
-                // Above the names, a spreadsheet fills each line up to the longest.
+                // Spreadsheets pad the lines above the header to the longest row.
                 row.truncate(row.iter().rposition(|cell| !cell.is_empty()).map_or(0, |last| last + 1));
             } else {
                 let cell = |at: &Option<usize>| at.and_then(|at| row.get(at).cloned()).unwrap_or_default();
@@ -213,7 +212,7 @@ pub fn backup(text: String) -> Result<String, Unread> {
     Ok(text)
 }
 
-/// The columns of a backup, and of one of the first version.
+/// The columns of the current backup format and of version 1.
 const OF_BACKUP: [&str; 6] = ["card", "at", "rating", "how", "misconception", "zone"];
 const OF_BACKUP_1: [&str; 4] = ["card", "at", "correct", "misconception"];
 const ROUNDED: &str = "A spreadsheet has rounded the times in this file (1.76E+12), so the answers have lost their days. \

@@ -1,17 +1,17 @@
-//! From bytes to text: which encoding a file has, and what it says in it.
+//! Character encoding detection and decoding.
 //!
-//! A byte-order mark names the encoding, and so does the empty byte of a first letter in UTF-16. What is valid UTF-8 is
-//! UTF-8. Everything else is in one of the code pages that Windows, Macs and spreadsheets use, which no file names. The
-//! text is then read in each of them, and readings that no language has (a Greek letter within a German word) are left
-//! out. If several remain, the reader sees a line in each and chooses.
+//! A byte order mark identifies the encoding, as does the zero byte of an initial ASCII character in UTF-16. Valid
+//! UTF-8 is taken as UTF-8. Anything else is in one of the legacy code pages of Windows, macOS and spreadsheets, which
+//! files do not declare. The text is then decoded with each, and implausible results (a Greek letter inside a German
+//! word) are discarded. If several remain, the user sees a sample line in each and chooses.
 //!
-//! The platform's own decoder does the work in the browser, so that no table of a code page is in the program.
+//! In the browser, `TextDecoder` does the decoding, so that the wasm bundle needs no code page tables.
 
 use super::{Doubt, Reading, Unread};
 
-/// The code pages that are tried, by the names of the Encoding Standard.
+/// The candidate encodings, by their Encoding Standard labels.
 const PAGES: [&str; 11] = [
-    // With a damaged letter.
+    // UTF-8 with a corrupt character.
     "utf-8",
     "windows-1252",
     "windows-1250",
@@ -24,27 +24,27 @@ const PAGES: [&str; 11] = [
     "shift_jis",
     "euc-kr",
 ];
-/// How many readings are offered.
+/// The maximum number of candidates shown to the user.
 const N_OFFERED: usize = 4;
-/// In how many lines a difference is looked for.
+/// The number of lines searched for one on which the candidates differ.
 const N_COMPARED: usize = 2_000;
-/// How much of a line is shown around the letters in doubt.
+/// The length of a sample line, in characters.
 const SHOWN: usize = 40;
 
-/// What an archive begins with, and so a workbook.
+/// The magic number of a ZIP archive, and so of an `.xlsx` workbook.
 pub const PACKED: &[u8] = b"PK\x03\x04";
 pub const WORKBOOK: &str = "This is a workbook or another packed file. Open it in your spreadsheet, choose “Save as” or \
                         “Download”, then CSV, and open the new file here.";
-/// The name of a file in each package of Anki.
+/// A file name found in every Anki package.
 const OF_ANKI: &[u8] = b"collection.anki";
 const ANKI: &str = "This is a package of Anki. In Anki, choose File, Export, then “Notes in Plain Text”, and open that file \
                     here.";
 pub const NO_TEXT: &str = "This is no text file. Save your table as CSV, and open that file here.";
 
-/// The text of a file, its lines ending in LF.
+/// Decodes a file and normalises its line endings to LF.
 ///
 /// # Errors
-/// [`Unread`]: it is no text, or its letters can be read in several ways.
+/// Fails if the file is binary or its encoding is ambiguous.
 pub fn text_of(bytes: &[u8], reading: Reading) -> Result<String, Unread> {
     let text = match encoding(bytes, reading)? {
         "utf-8" => String::from_utf8_lossy(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes)).into_owned(),
@@ -54,10 +54,10 @@ pub fn text_of(bytes: &[u8], reading: Reading) -> Result<String, Unread> {
     Ok(fenced(&text).unwrap_or(text))
 }
 
-/// The encoding of a file that begins with these bytes.
+/// Detects a file's encoding from its first bytes.
 ///
 /// # Errors
-/// [`Unread`]
+/// Fails if the file is binary or its encoding is ambiguous.
 pub fn encoding(bytes: &[u8], reading: Reading) -> Result<&'static str, Unread> {
     if let Some(page) = reading.letters {
         return Ok(page);
@@ -71,20 +71,20 @@ pub fn encoding(bytes: &[u8], reading: Reading) -> Result<&'static str, Unread> 
         [0xfe, 0xff, ..] | [0, 1..=0x7f, ..] => return Ok("utf-16be"),
         _ => {}
     }
-    // A page may end with \f, and a sheet begins with it.
+    // Allow form feeds, which end pages and start sheets.
     let is_control = |byte: &&u8| **byte < b' ' && !matches!(byte, b'\t' | b'\n' | b'\r' | b'\x0c');
     if bytes.iter().filter(is_control).count() * 32 > bytes.len() {
         return Err(Unread::Fault(NO_TEXT));
     }
     match std::str::from_utf8(bytes) {
         Ok(_) => Ok("utf-8"),
-        // The last letter may be cut off where only the beginning of a file is looked at.
+        // The last character may be truncated when only a prefix of the file is inspected.
         Err(error) if error.error_len().is_none() || bytes.starts_with(b"\xef\xbb\xbf") => Ok("utf-8"),
         Err(_) => code_page(bytes),
     }
 }
 
-/// A text with each accent in its letter. Macs write some apart, and would change the names of cards.
+/// Normalises text to NFC. macOS writes some accents as combining marks, which would change card ids.
 pub fn composed(text: String) -> String {
     let is_apart = text.chars().any(|letter| ('\u{300}'..='\u{36f}').contains(&letter));
     if is_apart { compose(&text) } else { text }
@@ -95,26 +95,26 @@ fn compose(text: &str) -> String {
     js_sys::JsString::from(text).normalize("NFC").into()
 }
 
-/// The same for tests, by a library.
+/// Native equivalent, for tests.
 #[cfg(not(target_arch = "wasm32"))]
 fn compose(text: &str) -> String {
     unicode_normalization::UnicodeNormalization::nfc(text).collect()
 }
 
-/// What a chatbot wrote between two fences, on the lines on which it stands; none where there is no fence.
+/// Extracts the first Markdown code block, as chatbots wrap tables in one. Returns `None` if there is none.
 fn fenced(text: &str) -> Option<String> {
     let text = format!("\n{text}");
-    // Within quotes it belongs to the text of a card.
+    // A fence inside quotes is part of a card's text.
     let is_fence = |(at, _): &(usize, &str)| text[..*at].matches('"').count().is_multiple_of(2);
     let mut fences = text.match_indices("\n```").filter(is_fence).map(|(at, _)| at + 1);
     let start = fences.next()?;
     let start = start + text[start..].find('\n')?;
     let end = fences.next().unwrap_or(text.len());
-    // Its lines keep their numbers.
+    // Pad with blank lines to preserve line numbers.
     Some("\n".repeat(text[1..start].matches('\n').count()) + &text[start..end])
 }
 
-/// The only code page in which a text makes sense.
+/// Picks the code page in which the text is plausible, or asks the user if there is no clear winner.
 fn code_page(bytes: &[u8]) -> Result<&'static str, Unread> {
     let mut read: Vec<(usize, &'static str, String)> = Vec::new();
     for page in PAGES {
@@ -127,7 +127,7 @@ fn code_page(bytes: &[u8]) -> Result<&'static str, Unread> {
     }
     let (least, page, first) = &read[0];
     let n_foreign = first.chars().filter(|letter| !letter.is_ascii()).count();
-    // A few odd places are an author's; many are the wrong code page.
+    // A few anomalies may be the author's; many mean the wrong code page.
     let n_likely = read.partition_point(|(n_odd, ..)| *n_odd <= least + n_foreign / 16);
     if n_likely == 1 && least * 8 <= n_foreign {
         return Ok(page);
@@ -146,18 +146,18 @@ fn code_page(bytes: &[u8]) -> Result<&'static str, Unread> {
     Err(Unread::Doubt(Doubt { question, answers: offered.iter().map(sample).collect() }))
 }
 
-/// What stands around the first letter of a line that is not ASCII.
+/// Returns an excerpt around a line's first non-ASCII character.
 fn around(line: &str) -> String {
     let at = line.chars().position(|letter| !letter.is_ascii()).unwrap_or_default();
     line.chars().skip(at.saturating_sub(SHOWN / 2)).take(SHOWN).collect()
 }
 
-/// What a letter is to its neighbours. By ranges: the tables of Unicode would be larger than all of this module.
+/// A character's case and script. Classified by ranges, because Unicode tables would be larger than this whole module.
 #[derive(Clone, Copy, PartialEq)]
 enum Sort {
     Small(u8),
     Large(u8),
-    /// No letter, and never within a word.
+    /// A symbol that never occurs inside a word.
     Sign,
     Other,
 }
@@ -166,7 +166,7 @@ fn sort(letter: char) -> Sort {
     match letter {
         'a'..='z' | 'ß'..='ö' | 'ø'..='ÿ' => Sort::Small(0),
         'A'..='Z' | 'À'..='Ö' | 'Ø'..='Þ' | 'Ÿ' => Sort::Large(0),
-        // Here capital and small letters alternate, beginning with a capital but for two stretches.
+        // Upper and lower case alternate here, starting with upper except in two ranges.
         '\u{100}'..='\u{17f}' => {
             let is_shifted = matches!(letter, '\u{139}'..='\u{148}' | '\u{179}'..='\u{17e}');
             if u32::from(letter).is_multiple_of(2) != is_shifted { Sort::Large(0) } else { Sort::Small(0) }
@@ -202,7 +202,7 @@ fn sort(letter: char) -> Sort {
     }
 }
 
-/// How many places of a text no language has.
+/// Counts character sequences that are implausible in any language.
 fn n_odd(text: &str) -> usize {
     let mut n_odd = 0;
     let (mut before, mut n_accents, mut is_after_end) = (Sort::Other, 0, false);
@@ -218,14 +218,14 @@ fn n_odd(text: &str) -> usize {
             (Sort::Sign, Sort::Small(_)) => true,
             _ => matches!(letter, '\u{80}'..='\u{9f}' | '\u{e000}'..='\u{f8ff}' | '\u{fffd}'),
         };
-        // The last letter of a Greek word stands nowhere else.
+        // A Greek final sigma occurs only at the end of a word.
         n_odd += usize::from(is_odd || n_accents > 2 || is_after_end && matches!(sort, Sort::Small(_)));
         (before, is_after_end) = (sort, letter == 'ς');
     }
     n_odd
 }
 
-/// Reads bytes in an encoding, piece by piece.
+/// A streaming text decoder.
 #[cfg(target_arch = "wasm32")]
 pub struct Decoder(Option<web_sys::TextDecoder>);
 
@@ -235,7 +235,7 @@ impl Decoder {
         Decoder(web_sys::TextDecoder::new_with_label(page).ok())
     }
 
-    /// The text of the next piece; what it has of a letter that is cut waits for the next.
+    /// Decodes the next bytes. A character split across calls is buffered.
     pub fn take(&mut self, piece: &[u8], is_last: bool) -> String {
         let options = web_sys::TextDecodeOptions::new();
         options.set_stream(!is_last);
@@ -244,7 +244,7 @@ impl Decoder {
     }
 }
 
-/// The same for tests, by the library that Firefox decodes with.
+/// Native equivalent for tests, using `encoding_rs` (Firefox's decoder).
 #[cfg(not(target_arch = "wasm32"))]
 pub struct Decoder(encoding_rs::Decoder);
 
@@ -255,7 +255,7 @@ impl Decoder {
         Decoder(encoding.new_decoder_with_bom_removal())
     }
 
-    /// The text of the next piece; what it has of a letter that is cut waits for the next.
+    /// Decodes the next bytes. A character split across calls is buffered.
     pub fn take(&mut self, piece: &[u8], is_last: bool) -> String {
         let mut text = String::with_capacity(self.0.max_utf8_buffer_length(piece.len()).unwrap_or_default());
         let _ = self.0.decode_to_string(piece, &mut text, is_last);

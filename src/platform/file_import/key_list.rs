@@ -1,7 +1,7 @@
-//! How a list of keys is to be read: its encoding, its separator, the line of its names, and the column of the key.
+//! Format detection for key lists: encoding, separator, header line and key column.
 //!
-//! A list of the form that the placement lab describes is left to its own reader. Any other table is shown by its
-//! columns, and the reader says which of them has the keys.
+//! A list in the format that the placement lab documents goes straight to the lab's parser. For any other table, the
+//! user sees a preview of each column and picks the one with the keys.
 
 use faultline_model::placement::key_import::{Format, Layout, NUMBERS};
 
@@ -10,24 +10,23 @@ use super::encoding;
 use super::{Doubt, Reading, Unread};
 use crate::platform::query::shortened;
 
-/// How many rows are looked at.
+/// The number of rows inspected.
 const N_LOOKED_AT: usize = 12;
-/// How many columns are offered.
+/// The maximum number of columns offered.
 const N_OFFERED: usize = 8;
 
-/// How a list is read.
+/// The detected format of a key list.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Plan {
-    /// Its encoding.
     pub letters: &'static str,
-    /// The form of its rows and the lines above them, where the reader would not find them by itself.
+    /// The row layout and the number of lines to skip, if the lab's parser cannot detect them itself.
     pub layout: Option<(Layout, u32)>,
 }
 
-/// Looks at the first bytes of a list.
+/// Detects a key list's format from its first bytes.
 ///
 /// # Errors
-/// It is no text, or can be read in several ways.
+/// Fails if the file is binary or ambiguous.
 pub fn plan(first: &[u8], reading: Reading) -> Result<Plan, Unread> {
     let page = encoding::encoding(first, reading)?;
     let text = encoding::text_of(first, Reading { letters: Some(page), part: None })?;
@@ -42,9 +41,9 @@ fn layout(text: &str, reading: Reading) -> Result<Option<(Layout, u32)>, Unread>
             let names: Vec<&str> = row.iter().map(|(name, _)| name.trim()).collect();
             Layout { comma: separator as u8, ..Layout::of(names.join(",").as_bytes()) }
         };
-        // The lab's own reader takes no bars for separators, and the first line for a row.
+        // The lab's parser does not detect pipes as separators, and assumes that the table starts on the first line.
         let is_hidden = |line: u32| line > 1 || separator == '|';
-        // Below the first line, a single word is a key of its own.
+        // After the first line, a single word is a key rather than a header.
         let is_named =
             |row: &&Row| (row.len() > 1 || row[0].1.line == 1) && form(row).format == Format::TableWithHeader;
         if let Some(names) = rows.iter().find(is_named) {
@@ -64,7 +63,7 @@ fn layout(text: &str, reading: Reading) -> Result<Option<(Layout, u32)>, Unread>
     Ok(None)
 }
 
-/// The column that the reader chose, or the question which it is.
+/// Returns the layout for the column that the user chose, or asks for one.
 fn chosen(rows: &[Row], separator: char, reading: Reading) -> Result<Option<(Layout, u32)>, Unread> {
     let is_number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     let cell =
@@ -101,7 +100,7 @@ mod tests {
     use super::*;
     use faultline_model::placement::key_import::Reader;
 
-    /// The keys of a list with their reads, or what is asked.
+    /// Checks the imported keys with their read counts, or the candidates offered.
     fn check(bytes: &[u8], part: Option<usize>, expect: &str) {
         let actual = match plan(bytes, Reading { letters: None, part }) {
             Err(Unread::Fault(why)) => why.to_owned(),

@@ -1,17 +1,17 @@
-//! Files as people save them: decks, backups and lists of keys come in by one way.
+//! File import, shared by decks, backups and key lists: encoding detection and CSV parsing.
 //!
 //! ```text
-//! bytes ──letters──▶ text ──table──▶ rows of cells ──▶ whoever asked for the file
-//!            └────────────┴──▶ Doubt: a file that can be read in several ways is shown, and the reader chooses
+//! bytes ──encoding──▶ text ──delimited──▶ rows of cells ──▶ caller
+//!            └──────────────────┴──▶ Ambiguity: the user picks one of several previews
 //! ```
 //!
-//! Nothing is guessed silently. Where the bytes allow one sensible reading, that one is taken. Where they allow
-//! several, a [`Doubt`] shows how each of them looks, and the file is read again with the answer.
+//! Nothing is guessed silently. If the bytes have only one plausible interpretation, it is used. Otherwise an
+//! [`Ambiguity`] previews each one, and the file is read again with the user's choice.
 //!
-//! What reads files is a part of the program of its own, which is fetched with the first file.
+//! The parsers are a separate chunk, lazy-loaded with the first file.
 //!
-//! Of a workbook, a script of the page makes tables first, one a sheet (`static/workbook.js`). Left out: workbooks from
-//! before 2007 (`.xls`), and those of other programs. A message says how to save one as CSV.
+//! `static/workbook.js` first converts an `.xlsx` workbook into one text table per sheet. Legacy `.xls` files and other
+//! programs' workbooks are not supported; an error message explains how to save them as CSV.
 
 pub mod delimited;
 mod encoding;
@@ -26,26 +26,26 @@ use yew::prelude::*;
 
 use crate::platform::browser;
 
-/// What a sheet of a workbook begins with. Its name follows, and its table on the next line.
+/// Marks the start of a sheet in a converted workbook. The sheet's name follows, then its table on the next line.
 pub const SHEET: char = '\u{c}';
 
-/// The most characters of a text.
+/// The maximum length of a text field, in characters.
 pub const TEXT_MAX: usize = 4_000;
 
-/// Where something stands in a file.
+/// A position in a text file.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Place {
-    /// From 1.
+    /// One-based.
     pub line: usize,
-    /// In characters, from 1.
+    /// One-based, in characters.
     pub column: usize,
 }
 
-/// What is wrong in a file, and what would be right.
+/// An error at a position in an imported file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Fault {
     pub place: Place,
-    /// The fault and its fix, as the end of a sentence.
+    /// The problem and its fix, as a clause that follows the position.
     pub what: String,
 }
 
@@ -55,33 +55,33 @@ impl fmt::Display for Fault {
     }
 }
 
-/// How a file is to be read, as far as its reader has said so.
+/// The user's answers to any [`Ambiguity`] so far.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Reading {
-    /// The encoding, by the name that browsers have for it.
+    /// The encoding's label in the WHATWG Encoding Standard.
     pub letters: Option<&'static str>,
-    /// Which of the offered columns, or rows, is meant.
+    /// The index of the chosen column or row.
     pub part: Option<usize>,
 }
 
-/// A question about a file that can be read in several ways.
+/// A question to the user about a file that has several interpretations.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Doubt {
     pub question: &'static str,
-    /// How each reading looks.
+    /// A preview of each interpretation, with the options that select it.
     pub answers: Vec<(String, Reading)>,
 }
 
-/// Why a file is not read yet.
+/// The reason that an import cannot proceed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Unread {
-    /// What is wrong with it and what helps, as a sentence.
+    /// The problem and its fix, as a sentence.
     Fault(&'static str),
     Doubt(Doubt),
 }
 
 impl Doubt {
-    /// The question, and a button for each reading.
+    /// Renders the question with a button for each interpretation.
     pub fn view(&self, on_choose: &Callback<Reading>) -> Html {
         let answer = |(sample, reading): &(String, Reading)| {
             let (on_choose, reading) = (on_choose.clone(), *reading);
@@ -97,24 +97,24 @@ impl Doubt {
     }
 }
 
-/// What reads files, once it is here.
+/// The entry points of the lazily loaded import chunk.
 #[derive(Clone, Copy)]
 pub struct Readers {
-    /// A workbook's first sheet as a table of text; any other file as it is.
+    /// Converts a workbook's first sheet to a text table. Other files pass through.
     pub plain: fn(Blob) -> Pin<Box<dyn Future<Output = Blob>>>,
-    /// All sheets of a workbook, each behind [`SHEET`]; any other file as it is.
+    /// Converts all sheets of a workbook, each after a [`SHEET_MARKER`]. Other files pass through.
     pub sheets: fn(Blob) -> Pin<Box<dyn Future<Output = Blob>>>,
-    /// The text of a file, with each accent in its letter.
+    /// Decodes a file to NFC-normalised text.
     pub text: fn(&[u8], Reading) -> Result<String, Unread>,
-    /// The text of a backup, as we wrote it.
+    /// Decodes a backup and restores its original format.
     pub backup: fn(&[u8]) -> Result<String, Unread>,
-    /// How a list of keys is read, by its first bytes.
+    /// Detects the format of a key list from its first bytes.
     pub keys: fn(&[u8], Reading) -> Result<key_list::Plan, Unread>,
-    /// Reads bytes in an encoding, piece by piece, of which the last is told.
+    /// Creates a streaming decoder for an encoding.
     pub decoder: fn(&str) -> Pieces,
 }
 
-/// Gives the text of each piece.
+/// Decodes the next bytes of a stream. The flag marks the last call.
 type Pieces = Box<dyn FnMut(&[u8], bool) -> String>;
 
 const READERS: Readers = Readers {
@@ -123,7 +123,7 @@ const READERS: Readers = Readers {
     text: |bytes, reading| encoding::text_of(bytes, reading).map(encoding::composed),
     backup: |bytes| {
         let text = match encoding::text_of(bytes, Reading::default()) {
-            // Its letters are those that all code pages share.
+            // A backup is ASCII, so any code page will do.
             Err(Unread::Doubt(doubt)) => encoding::text_of(bytes, doubt.answers[0].1),
             text => text,
         };
@@ -136,16 +136,16 @@ const READERS: Readers = Readers {
     },
 };
 
-/// The text of a file that is no table, whatever its letters are in; empty if it is no text.
+/// Decodes a plain text file in any encoding. Returns an empty string for binary files.
 pub fn plain_text(bytes: &[u8]) -> String {
     match encoding::text_of(bytes, Reading::default()) {
-        // Names may then have a wrong letter, which is better than no text.
+        // A wrong character in a name is better than no text at all.
         Err(Unread::Doubt(doubt)) => encoding::text_of(bytes, doubt.answers[0].1).unwrap_or_default(),
         text => text.unwrap_or_default(),
     }
 }
 
-/// The first sheet that has something in it.
+/// Returns the first non-empty sheet.
 fn first_sheet(text: String) -> String {
     let mut tables = text.split(SHEET).skip(1).map(|sheet| sheet.split_once('\n').map_or("", |(_, table)| table));
     tables.find(|table| !table.trim().is_empty()).unwrap_or_default().to_owned()
@@ -155,15 +155,15 @@ async fn plain(file: Blob, taken: fn(String) -> String) -> Blob {
     if browser::piece_of(&file, 0, encoding::PACKED.len()).await.as_deref() != Some(encoding::PACKED) {
         return file;
     }
-    // What the script cannot read is explained by whoever reads the bytes.
+    // If the script fails, pass the file on: the decoder will report the error.
     let text = browser::text_by_script("faultline-workbook", &file).await;
     text.and_then(|text| browser::blob_of(&taken(text))).unwrap_or(file)
 }
 
-/// Fetches what reads files.
+/// Lazy-loads the import chunk.
 ///
 /// # Errors
-/// It did not arrive.
+/// Fails if the chunk cannot be fetched.
 #[cfg(feature = "split")]
 pub async fn readers() -> Result<Readers, Unread> {
     #[wasm_split_helpers::wasm_split(files, fallible)]
@@ -174,29 +174,29 @@ pub async fn readers() -> Result<Readers, Unread> {
     fetched().await.map_err(|_| Unread::Fault(missing))
 }
 
-/// What reads files is here.
+/// Returns the importers, which an unsplit build always has.
 ///
 /// # Errors
-/// None.
+/// Never fails.
 #[cfg(not(feature = "split"))]
 pub async fn readers() -> Result<Readers, Unread> {
     Ok(READERS)
 }
 
-/// Fetches what reads files before there is one, so that a page works when the network has gone.
+/// Prefetches the import chunk, so that importing still works after going offline.
 #[hook]
 pub fn use_readers_ahead() {
     use_effect_with((), |()| {
         spawn_local(async {
-            let _ = readers().await; // it is asked for again with a file
+            let _ = readers().await; // retried when a file is opened
         });
     });
 }
 
-/// The bytes of a file.
+/// Reads a whole file.
 ///
 /// # Errors
-/// The browser cannot read it.
+/// Fails if the browser cannot read it.
 pub async fn bytes_of(file: &Blob) -> Result<Vec<u8>, Unread> {
     let bytes = browser::piece_of(file, 0, file.size() as usize).await;
     bytes.ok_or(Unread::Fault("The browser could not read the file. If it was moved or changed, open it again."))

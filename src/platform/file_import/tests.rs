@@ -1,16 +1,16 @@
-//! Files as people, Windows and spreadsheets save them.
+//! Tests with files as users, Windows and spreadsheets save them.
 
 use super::*;
 use crate::study::decks::{self, Read};
 
 const DECK: &str = "question,answer\nWas heißt Verfügbarkeit?,„Fähigkeit“ – mehr nicht\n";
 
-/// A text in an encoding of Windows or a Mac.
+/// Encodes text in a legacy code page.
 fn in_page(text: &str, page: &str) -> Vec<u8> {
     encoding_rs::Encoding::for_label(page.as_bytes()).expect("a page").encode(text).0.into_owned()
 }
 
-/// The first question of a deck, or the lines that are offered.
+/// Returns a deck's first question, or the error, or the candidates offered.
 fn first_question(bytes: &[u8], reading: Reading) -> String {
     match read_deck("quiz.csv", bytes, reading) {
         Ok(read) => read.cards.first().map_or_else(String::new, |card| card.prompt.clone()),
@@ -101,7 +101,7 @@ fn a_backup_is_read_as_a_spreadsheet_saves_it() {
     assert!(matches!((READERS.backup)(rounded.as_bytes()), Err(Unread::Fault(why)) if why.contains("rounded")));
 }
 
-/// As the page for decks reads a file.
+/// Imports a deck as the decks page does.
 fn read_deck(name: &str, bytes: &[u8], reading: Reading) -> Result<Read, Unread> {
     decks::read(name, &(READERS.text)(bytes, reading)?, reading)
 }

@@ -1,16 +1,19 @@
-//! Work that is too long for one turn of the page, such as a million keys placed: done a slice at a time.
+//! Runs long computations, such as placing a million keys, in time slices so that the page stays responsive.
 //!
-//! A slice ends after some milliseconds, and the next one waits for its turn, so the page paints and listens between
-//! them. What is done in the first slice is there at once, in the rendering that asked for it: small settings never
-//! flicker. Otherwise the last outcome stays on the page, a bar says how far the new one is, and it can be stopped.
-//! Settings that change begin anew; what was begun for others is dropped. After work that took several slices, the page
-//! paints before the first one: a slider would wait for it in vain.
+//! A [`Job`] can be interrupted anywhere, and its result does not depend on how it is sliced. Each slice lasts 8 ms and
+//! then yields to the event loop. The first slice runs during the render that requests the job, so small jobs never
+//! flicker. Otherwise the previous result stays on the page, with a progress bar and a stop button. Changing the
+//! settings drops the old job and starts a new one. If the previous job took several slices, the page paints before the
+//! first slice, so that a slider does not wait for it in vain.
 //!
-//! A job can also be offered to [`workers`]. The slices go on until workers have caught up, and again if they fail.
-//! So no page depends on them, and the answer is the same either way. First loads have this module, and it only asks
-//! how far the workers are. All other code for them is in the parts that make an [`Offer`].
+//! A job can also be offloaded to Web Workers (`pool`), as the counterexample search, Raft's thousand runs and key
+//! placement in both sharding labs are. Slicing continues until the workers have caught up, and resumes if they fail.
+//! So no page depends on workers, and the result is the same without them. This module is in each lab's first chunk and
+//! only polls the workers' progress. All other worker code is in the chunks that use an [`Offload`], which is why a
+//! sharding lab's first run is computed on the main thread.
 //!
-//! Outside a browser there is nobody to wait for, and all is done at once.
+//! The availability lab's simulated years are not a job, because they are capped at 100,000 events. Outside a browser
+//! the clock stands still, so every job finishes in its first slice.
 
 mod pool;
 pub mod web_worker;
@@ -26,34 +29,35 @@ use yew::prelude::*;
 
 use crate::platform::browser;
 
-/// How long the page may be kept from painting, in milliseconds: half a frame.
+/// The duration of a slice, in milliseconds: half a frame.
 const SLICE_MS: f64 = 8.0;
-/// The same in the first rendering: the prerendered page is still there, and is replaced by a whole one if it can be.
+/// The duration of a slice in the first render. The prerendered page is still visible, and should be replaced by a
+/// complete one if possible.
 const FIRST_MS: f64 = 40.0;
-/// How long nothing is said: what takes less has no bar, and a bar changes no more often.
+/// The delay before the progress bar appears, and the minimum interval between its updates.
 const QUIET_MS: f64 = 150.0;
-/// How much is done between two looks at the clock, in units of the job, to begin with; then as much as takes about
-/// [`STRIDE_MS`]. Never very much: the next units of a job may be far dearer than the last ones.
+/// The initial number of work units between clock checks. It adapts to take about [`STRIDE_MS`], but is capped because
+/// a job's next units may cost far more than its last.
 const UNITS: u32 = 1_000;
 const UNITS_MIN: u32 = 16;
 const UNITS_MAX: u32 = 1 << 14;
 const STRIDE_MS: f64 = 2.0;
-/// How often the page looks how far workers are, in milliseconds.
+/// The interval at which the workers' progress is polled, in milliseconds.
 const LOOK_MS: u32 = 10;
 
-/// Where a piece of work stands.
+/// The state of a job, as returned by [`use_job`].
 pub struct Work<T> {
-    /// What was found last; of earlier settings unless `is_settled`. None until there is any.
+    /// The latest result, if any. It belongs to earlier settings unless `is_settled`.
     pub output: Option<Rc<T>>,
-    /// Whether that is of the present settings.
+    /// Whether `output` belongs to the current settings.
     pub is_settled: bool,
-    /// How the work goes on, for [`bar`].
+    /// Progress, for [`progress_bar`].
     pub progress: Progress,
-    /// Lets workers do the job of the present settings.
+    /// Offloads the current job to Web Workers.
     pub offer: Offer<T>,
 }
 
-/// A way to give a job that finds a `T` to [`workers`].
+/// A handle for offloading a job with result `T` to the worker pool.
 pub struct Offer<T> {
     runner: Weak<RefCell<Runner>>,
     output: PhantomData<T>,
@@ -65,32 +69,33 @@ impl<T> Clone for Offer<T> {
     }
 }
 
-/// How far a piece of work is, and what can be done about it.
+/// A job's progress and its stop control.
 #[derive(Clone)]
 pub struct Progress {
-    /// In thousandths; 1000 once it is settled.
+    /// Progress in thousandths. 1000 once the job has finished.
     pub done_permille: u16,
-    /// Whether it takes so long that the page should say so.
+    /// Whether the job has run long enough to show a progress bar.
     pub is_slow: bool,
-    /// Whether the visitor stopped it.
+    /// Whether the user has stopped the job.
     pub is_stopped: bool,
-    /// Stops it, or goes on where it was stopped.
+    /// Stops or resumes the job.
     pub on_toggle: Callback<MouseEvent>,
 }
 
-/// What the bar of a piece of work says.
+/// The UI strings of a progress bar.
 pub struct Words {
-    /// What is being done: `Placing the keys …`.
+    /// The status while running: `Placing the keys …`.
     pub doing: &'static str,
-    /// That it was stopped, and of what the page now speaks.
+    /// The status when stopped, which should say what result the page shows instead.
     pub stopped: &'static str,
-    /// Two buttons.
+    /// The labels of the stop and resume buttons.
     pub stop: &'static str,
     pub go_on: &'static str,
 }
 
-/// Does the job of these settings, `key`, a slice at a time; `make` is asked for it once for each key. It gives none
-/// while something is missing that the job needs: the key has to tell that apart.
+/// Runs the job for the settings `key` in time slices.
+///
+/// `make` is called once per key. It returns `None` if an input is not available yet; the key must change when it is.
 #[hook]
 pub fn use_work<K, J>(key: K, make: impl FnOnce() -> Option<J>) -> Work<J::Output>
 where
@@ -108,8 +113,8 @@ where
     Work { output, is_settled, progress, offer: Offer { runner, output: PhantomData } }
 }
 
-/// Says how far work is once it is slow, with a button that stops it. There from the beginning, so that what appears in
-/// it is read out; the figure is not.
+/// Renders a progress bar and stop button once the job is slow. The status region is always present, so that screen
+/// readers announce changes to it. The percentage is not announced.
 pub fn bar(progress: &Progress, words: &Words) -> Html {
     let Progress { done_permille, is_slow, is_stopped, on_toggle } = progress.clone();
     let is_shown = (is_slow || is_stopped) && done_permille < 1000;
@@ -129,7 +134,7 @@ pub fn bar(progress: &Progress, words: &Words) -> Html {
     }
 }
 
-/// Settings of whatever type.
+/// A type-erased job key.
 struct Key {
     value: Box<dyn Any>,
     is_same: fn(&dyn Any, &dyn Any) -> bool,
@@ -139,7 +144,7 @@ fn same<K: PartialEq + 'static>(one: &dyn Any, other: &dyn Any) -> bool {
     matches!((one.downcast_ref::<K>(), other.downcast_ref::<K>()), (Some(one), Some(other)) if one == other)
 }
 
-/// A job of whatever outcome.
+/// A type-erased [`Job`].
 trait Slices {
     fn advance(&mut self, units: u32) -> Option<Rc<dyn Any>>;
     fn done_permille(&self) -> u16;
@@ -158,25 +163,25 @@ where
     }
 }
 
-/// The same job as workers do it. They give it up when this is dropped.
+/// The copy of a job that runs in workers. Dropping it cancels that copy.
 trait Away {
-    /// What they have come to, so long after the page began the job.
+    /// Returns the workers' status, `taken_ms` after the main thread started the job.
     fn look(&mut self, taken_ms: f64) -> Seen;
     fn set_stopped(&mut self, is_stopped: bool);
 }
 
-/// What workers have come to.
+/// The status of a [`RemoteJob`].
 enum Seen {
-    /// They are not at it, so the page has to be.
+    /// No worker is running the job, so the main thread must.
     Nothing,
-    /// In thousandths.
+    /// Progress in thousandths.
     Underway(u16),
     Done(Rc<dyn Any>),
 }
 
 type Make<'a> = Box<dyn FnOnce() -> Option<Box<dyn Slices>> + 'a>;
 
-/// [`Work`] of whatever outcome.
+/// A type-erased [`JobState`].
 struct Stand {
     output: Option<Rc<dyn Any>>,
     is_settled: bool,
@@ -184,24 +189,24 @@ struct Stand {
     runner: Weak<RefCell<Runner>>,
 }
 
-/// What drives a job.
+/// Drives a job slice by slice.
 #[derive(Default)]
 struct Runner {
     key: Option<Key>,
     job: Option<Box<dyn Slices>>,
-    /// The job as it was offered to workers, and how far they are while they are at it.
+    /// The offloaded job, and its progress while the workers are ahead.
     away: Option<Box<dyn Away>>,
     away_permille: Option<u16>,
     output: Option<Rc<dyn Any>>,
     is_settled: bool,
     is_stopped: bool,
     is_slow: bool,
-    /// When the job was begun, and when the page last heard of it.
+    /// The times at which the job started and its progress was last rendered.
     begun_ms: f64,
     told_ms: f64,
     units: u32,
     n_slices: u32,
-    /// The next turn; dropped with the component.
+    /// The timer for the next slice. Dropped with the component.
     timer: Option<Timeout>,
 }
 
@@ -232,12 +237,12 @@ fn use_runner(key: Key, make: Make<'_>) -> Stand {
     Stand { output: runner.output.clone(), is_settled: runner.is_settled, progress, runner: known }
 }
 
-/// Has the next slice done in a turn of its own.
+/// Schedules the next slice on the event loop.
 fn turn_later(runner: &Rc<RefCell<Runner>>, news: UseStateSetter<()>) {
     let known = Rc::downgrade(runner);
     let turn = move || {
         let Some(runner) = known.upgrade() else { return };
-        // Before the slice: a browser has such a timer wait for 4 ms, which pass meanwhile.
+        // Schedule first: browsers clamp nested timers to 4 ms, which then elapse during the slice.
         turn_later(&runner, news.clone());
         let is_news = runner.borrow_mut().turn(&browser::clock_ms);
         if !runner.borrow().is_going() {
@@ -274,7 +279,7 @@ impl Runner {
         self.job.is_some() && !self.is_stopped
     }
 
-    /// Begins anew if the key is another; whether something remains to be done then.
+    /// Starts a new job if the key has changed. Returns whether that job needs more slices.
     fn take(&mut self, key: Key, make: Make<'_>, clock_ms: &dyn Fn() -> f64) -> bool {
         let is_first = self.key.is_none();
         if self.key.as_ref().is_some_and(|known| (key.is_same)(&*known.value, &*key.value)) {
@@ -292,7 +297,7 @@ impl Runner {
         self.job.is_some()
     }
 
-    /// Does one more slice, unless workers are further; whether the page should hear of it.
+    /// Runs one slice, unless the workers are ahead. Returns whether to re-render.
     fn turn(&mut self, clock_ms: &dyn Fn() -> f64) -> bool {
         self.away_permille = None;
         let own_permille = self.job.as_ref().map_or(0, |job| job.done_permille());
@@ -314,7 +319,7 @@ impl Runner {
         (self.output, self.is_settled, self.job, self.away) = (Some(output), true, None, None);
     }
 
-    /// Works until it is done or the time is up. A clock that was put back ends a slice, too.
+    /// Runs the job until it finishes or `limit_ms` has passed. A clock that jumps backwards also ends the slice.
     fn slice(&mut self, limit_ms: f64, clock_ms: &dyn Fn() -> f64) {
         let Some(mut job) = self.job.take() else { return };
         self.n_slices += 1;
@@ -342,7 +347,7 @@ mod tests {
 
     use super::*;
 
-    /// Counts to a number; a unit is one.
+    /// A job that counts to a number, one per unit.
     struct Count {
         done: u32,
         to: u32,
@@ -373,7 +378,7 @@ mod tests {
         runner.output.as_ref().and_then(|output| output.downcast_ref().copied())
     }
 
-    /// A clock that goes on by so much with each look at it.
+    /// Returns a fake clock that advances by `step_ms` on every read.
     fn clock(step_ms: f64) -> impl Fn() -> f64 {
         let now = Cell::new(0.0);
         move || now.replace(now.get() + step_ms)
@@ -456,7 +461,7 @@ mod tests {
         assert_eq!(shown(&runner), (false, false));
     }
 
-    /// Workers that are seen to do these things, one at each look.
+    /// Fake workers that report one status per poll.
     impl Away for std::vec::IntoIter<Seen> {
         fn look(&mut self, _: f64) -> Seen {
             self.next().unwrap_or(Seen::Nothing)

@@ -1,10 +1,11 @@
-//! Workers that do long jobs beside the page: one for each core but the page's (`crates/jobs-worker`).
+//! The Web Worker pool for long jobs: one worker per core, less one for the main thread (see `crates/jobs-worker`).
 //!
-//! Their program is fetched only when a job has outlasted its first slices. A worker begins the job anew, since what
-//! the page has done by then is little, and is not in a form that can be sent.
+//! The workers run their own wasm module, compiled for speed. It is fetched only once a job has run for 100 ms, and the
+//! first worker compiles it for all. A worker restarts the job from scratch, since the main thread has done little by
+//! then and its state cannot be serialised.
 //!
-//! Nobody is told when workers cannot be had: in the site in one file, in a course package, without a network, where
-//! the host forbids them, or where the reader saves data. The slices just go on.
+//! Workers are unavailable in the single-file build, in course packages, offline, where the host forbids them, and when
+//! Save-Data is on. The job then silently continues in slices on the main thread.
 
 use std::any::Any;
 use std::cell::{Cell, RefCell};
@@ -19,34 +20,34 @@ use super::web_worker::{self, Thread};
 use super::{Away, LOOK_MS, Offer, Seen};
 use crate::platform::browser;
 
-/// Where the workers' script is, from the folder of the program.
+/// The worker script's path, relative to the assets folder.
 const SCRIPT: &str = "jobs/jobs.js";
-/// How long the page works on a job before workers are started for it, in milliseconds.
+/// How long a job runs on the main thread before workers are spawned for it, in milliseconds.
 const START_MS: f64 = 100.0;
-/// The same where they have started already.
+/// The same delay if the workers are already running.
 const SEND_MS: f64 = 20.0;
-/// How long after a job workers wait for the next one before they are ended.
+/// How long idle workers are kept before they are terminated.
 const REST_MS: u32 = 10_000;
-/// How often the page looks without a word from any worker before it gives them up: 20 seconds. Looks are counted and
-/// not time, which also passes while a device sleeps.
+/// The number of polls without any worker message before the pool counts as failed: 20 seconds' worth. Counts polls
+/// rather than time, because time also passes while the device sleeps.
 const N_LOOKS_MAX: u32 = 20_000 / LOOK_MS;
 
 thread_local! {
     static POOL: RefCell<Pool<Beside>> = RefCell::new(Pool::new(n_cores(), Box::new(start)));
-    /// The workers' program as the first of them has compiled it.
+    /// The `WebAssembly.Module` that the first worker compiled.
     static PROGRAM: RefCell<Option<JsValue>> = const { RefCell::new(None) };
     static REST: RefCell<Option<Timeout>> = const { RefCell::new(None) };
     static N_LOOKS: Cell<u32> = const { Cell::new(0) };
 }
 
 impl<O: 'static> Offer<O> {
-    /// Offers the job as one task.
+    /// Offloads the job as a single task.
     pub fn whole<T: Task<Output = O> + 'static>(&self, task: T) {
         self.shared(|_| vec![task], |mut outputs| outputs.remove(0));
     }
 
-    /// Offers the job as several tasks, which `tasks` makes for a number of workers. `join` makes the job's result of
-    /// theirs, which come in the same order. Only the first offer for the present settings counts.
+    /// Offloads the job as parallel tasks. `tasks` splits it for a given number of workers, and `join` combines their
+    /// results, which arrive in task order. Only the first call for a job has any effect.
     pub fn shared<T: Task>(
         &self,
         tasks: impl FnOnce(u32) -> Vec<T> + 'static,
@@ -69,7 +70,7 @@ impl<O: 'static> Offer<O> {
 type Orders = Box<dyn FnOnce(u32) -> Vec<String>>;
 type Join = Box<dyn Fn(&[&str]) -> Option<Rc<dyn Any>>>;
 
-/// A job that was offered. It has its orders until they are sent, and its errand from then on.
+/// An offloaded job. It holds `requests` until they are sent, and `batch` afterwards.
 struct Offered {
     orders: Option<Orders>,
     errand: Option<Errand>,
@@ -113,7 +114,6 @@ impl Drop for Offered {
     }
 }
 
-/// A worker of the pool.
 struct Beside(Thread);
 
 impl Line for Beside {
@@ -122,14 +122,14 @@ impl Line for Beside {
     }
 }
 
-/// Starts a worker, and gives it the program if another one has fetched that.
+/// Spawns a worker, and passes it the compiled module if another worker has already provided it.
 fn start(number: u32) -> Option<Beside> {
     let folder = web_worker::folder().filter(|folder| !folder.is_empty() && !browser::saves_data())?;
     let thread = Thread::start(&(folder + SCRIPT), Rc::new(move |posted| hear(number, posted)))?;
     thread.post(&PROGRAM.with_borrow(Clone::clone).unwrap_or(JsValue::NULL)).then_some(Beside(thread))
 }
 
-/// A worker sends its program once it has started, and reports from then on.
+/// Handles a worker's message: first its compiled module, then reports. `undefined` means that it failed.
 fn hear(worker: u32, posted: JsValue) {
     N_LOOKS.set(0);
     POOL.with_borrow_mut(|pool| match posted.as_string() {

@@ -1,4 +1,4 @@
-//! A thread beside the page, which runs a script from the program's folder.
+//! A thin wrapper around a Web Worker.
 
 use std::rc::Rc;
 
@@ -8,14 +8,14 @@ use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
 
 use crate::platform::browser;
 
-/// A worker of the browser, which is ended when this is dropped.
+/// A module Web Worker, terminated on drop.
 pub struct Thread {
     worker: Worker,
     _listeners: [EventListener; 2],
 }
 
 impl Thread {
-    /// Starts the module at an address. `hear` gets what it posts, and `undefined` if it fails.
+    /// Spawns a worker from the script at `url`. `on_message` receives its messages, or `undefined` on an error.
     pub fn start(address: &str, hear: Rc<dyn Fn(JsValue)>) -> Option<Thread> {
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
@@ -30,7 +30,7 @@ impl Thread {
         Some(Thread { worker, _listeners: listeners })
     }
 
-    /// Sends a message; whether it could be sent.
+    /// Posts a message. Returns whether it succeeded.
     pub fn post(&self, message: &JsValue) -> bool {
         self.worker.post_message(message).is_ok()
     }
@@ -42,14 +42,14 @@ impl Drop for Thread {
     }
 }
 
-/// The address of the program's folder, which the page's own script names, with a slash at its end. It is empty in the
-/// site in one file, which has no folders. Under `trunk serve` there is none.
+/// Returns the URL of the assets folder with a trailing slash, from the page's boot script. It is empty in the
+/// single-file build, and `None` under `trunk serve`.
 pub fn folder() -> Option<String> {
     const PROGRAM: &str = "script[data-js]";
     let script = browser::document()?.query_selector(PROGRAM).ok()??;
     let program = script.get_attribute("data-js")?;
     let Some(assets) = program.find("assets/") else { return Some(String::new()) };
-    // The address of the page has changed since then, and that of the site's root has not.
+    // Resolve against the site root, because the page's URL may have changed since it loaded.
     let (folder, _) = program.get(assets..)?.rsplit_once('/')?;
     Some(format!("{}{folder}/", browser::named_address("data-root")?.href()))
 }

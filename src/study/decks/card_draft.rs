@@ -1,60 +1,60 @@
-//! A card as its author wrote it, from the fields that a file has for it; and what a field may hold.
+//! The source form of a user's card, built and validated from the named fields that the importers produce.
 
 use super::numeric_card::{numeric, with_known_unit};
 use super::{Fault, ID_MAX, Place, TEXT_MAX, hashed, slug};
 use crate::content;
 use crate::platform::query::{QUERY_MAX, shortened};
 
-/// A card. Its texts are running text as `inline` reads it.
+/// A card as its author wrote it. Its texts are unparsed inline Markdown.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Draft {
-    /// Small letters, digits and single hyphens; unique in its deck.
+    /// Lower-case letters, digits and single hyphens. Unique within the deck.
     pub id: String,
     pub prompt: String,
-    /// Empty where the kind says it.
+    /// Empty for an ordering card, whose steps are the answer.
     pub answer: String,
-    /// What is shown with the answer; may be empty.
+    /// Explanation shown with the answer. May be empty.
     pub why: String,
     pub kind: Kind,
-    /// The lab and its readable query that show it.
+    /// Id and unencoded query of a lab that demonstrates the answer.
     pub lab: Option<(String, String)>,
 }
 
-/// How the card is answered.
+/// The type of a card, with the data specific to it.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
-    /// By heart; the student says how well it was known.
+    /// Free recall, graded by the student.
     Recall,
-    /// By choosing; these are wrong.
+    /// Multiple choice, with these distractors.
     Choice(Vec<Wrong>),
-    /// By a number: `answer` is it, with its unit.
+    /// Numeric. `answer` holds the value with its unit.
     Number { unit: String, tolerance: String },
-    /// By putting these steps in order.
+    /// Ordering, with the steps in their correct order.
     Order(Vec<String>),
 }
 
-/// A wrong choice.
+/// A wrong option of a multiple-choice card.
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Wrong {
     pub text: String,
-    /// The belief behind it, as a sentence; may be empty.
+    /// The misconception behind it, as a sentence. May be empty.
     pub belief: String,
-    /// Why it is wrong; may be empty.
+    /// Explanation of why it is wrong. May be empty.
     pub because: String,
 }
 
-/// A value of a card, under one of [`NAMES`], with a number for those that come several times.
+/// One named value of a card, with its position in the source file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Field {
-    /// The name, such as `wrong`.
+    /// One of [`FIELD_NAMES`], such as `wrong #`.
     pub name: &'static str,
-    /// Which one, from 1; 0 for what comes once.
+    /// 1-based index of a repeated field, or 0 for a single one.
     pub n: usize,
     pub text: String,
     pub place: Place,
 }
 
-/// What a card can say, as the columns of a table name it. Those with a number come several times.
+/// The card fields, as CSV column names. Those ending in `#` are numbered and can repeat.
 pub const NAMES: [&str; 14] = [
     "id",
     "question",
@@ -68,7 +68,7 @@ pub const NAMES: [&str; 14] = [
     "tolerance",
     "lab",
     "scenario",
-    // What our own exports have beside: passed over.
+    // Written by our own export and ignored on import.
     "topic",
     "kind",
 ];
@@ -76,7 +76,7 @@ pub const NAMES: [&str; 14] = [
 const N_WRONG_MAX: usize = 8;
 const N_STEPS: std::ops::RangeInclusive<usize> = 3..=7;
 
-/// The field of a name: `wrong 2` is the second `wrong #`.
+/// Parses a column name into a field name and index: `wrong 2` becomes (`wrong #`, 2).
 pub fn named(name: &str) -> Option<(&'static str, usize)> {
     let name = name.trim();
     let same = |known: &&&str, name: &str| known.eq_ignore_ascii_case(name);
@@ -91,10 +91,10 @@ pub fn named(name: &str) -> Option<(&'static str, usize)> {
 }
 
 impl Draft {
-    /// Makes a card of its fields; `place` is where it begins.
+    /// Builds a card from its fields. `position` is where the card starts in the file.
     ///
     /// # Errors
-    /// The first fault.
+    /// Returns the first validation error.
     pub fn read(fields: &[Field], place: Place) -> Result<Draft, Fault> {
         let mut fields = tidied(fields)?;
         with_known_unit(&mut fields);
@@ -113,12 +113,12 @@ impl Draft {
         Ok(Draft { id, prompt: prompt.to_owned(), answer, why, kind, lab: form.lab()? })
     }
 
-    /// All its texts together.
+    /// Concatenates the text of all fields.
     pub fn all_words(&self) -> String {
         self.fields().into_iter().map(|field| field.text).collect()
     }
 
-    /// The fields that say it, without places: [`Draft::read`] makes the same card of them.
+    /// Converts the card back to fields, without positions. The inverse of [`CardDraft::from_fields`].
     pub fn fields(&self) -> Vec<Field> {
         let mut fields = Vec::new();
         let mut add = |name: &'static str, n: usize, text: &str| {
@@ -153,22 +153,22 @@ impl Draft {
     }
 }
 
-/// The id of a card whose author gave it none: by its question, whatever lines that stands on.
+/// Generates an id from the question's hash, ignoring differences in white space.
 pub fn id_of(prompt: &str) -> String {
     format!("q-{}", hashed(&one_line(prompt)))
 }
 
-/// A text on one line, with single spaces; those that do not break a line stay.
+/// Collapses ASCII white space, including line breaks, to single spaces. Non-breaking spaces are kept.
 pub fn one_line(text: &str) -> String {
     text.split_ascii_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// The lines of a text, each with single spaces, and none that is blank at its start or end.
+/// Collapses white space within each line, and trims the text.
 fn lines(text: &str) -> String {
     text.trim().lines().map(one_line).collect::<Vec<_>>().join("\n")
 }
 
-/// The fields that say something, without spaces around it.
+/// Normalises white space, enforces the length limit and drops empty fields.
 fn tidied(fields: &[Field]) -> Result<Vec<Field>, Fault> {
     let tidy = |field: &Field| {
         let text = lines(&field.text);
@@ -183,7 +183,7 @@ fn tidied(fields: &[Field]) -> Result<Vec<Field>, Fault> {
     Ok(tidy.into_iter().filter(|field| !field.text.is_empty()).collect())
 }
 
-/// The fields of a card, to be asked for.
+/// Lookup and validation over one card's fields.
 struct Form<'a> {
     fields: &'a [Field],
     place: Place,

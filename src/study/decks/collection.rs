@@ -1,4 +1,4 @@
-//! All own decks, and the text that keeps them.
+//! The collection of all user decks, and its storage format.
 //!
 //! ```text
 //! faultline-decks,1
@@ -7,11 +7,12 @@
 //! two-generals,…
 //! ```
 //!
-//! No line of a card begins with `#`: ids have none, and a name of a column has none. A line that is damaged costs its
-//! card, and a head of a deck that is damaged the deck up to the next.
+//! No card line starts with `#`, because neither ids nor column names contain it. A corrupt line loses only its card. A
+//! corrupt deck header loses that deck, up to the next header.
 //!
-//! Two shelves are joined by keeping the decks of either, and of two with an id the later one: the larger of two in an
-//! order, so that tabs and visits can be joined in any order and as often as one likes.
+//! Merging takes the union of two collections, with last-write-wins for decks that share an id. Decks are totally
+//! ordered, so merging is commutative, associative and idempotent, and tabs can merge in any order and any number of
+//! times.
 
 use super::{DECK_ID_MAX, OwnDeck, TITLE_MAX, csv, slug};
 
@@ -19,26 +20,27 @@ const FORMAT: &str = "faultline-decks";
 const VERSION: u32 = 1;
 const HEAD: &str = "#deck ";
 
-/// Decks, by their ids.
+/// All user decks, sorted by id.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Shelf {
     decks: Vec<OwnDeck>,
 }
 
-/// Why a text is no shelf.
+/// The reason that a stored text could not be parsed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ShelfError {
-    /// It begins otherwise.
+    /// The format header is missing.
     OtherFormat,
-    /// A later version of Faultline wrote it.
+    /// Written in this newer format version.
     TooNew(u32),
 }
 
 impl Shelf {
-    /// Reads what was kept, and gives the decks with a fault as they stand there. Their sound cards are read.
+    /// Parses the stored text. Also returns the raw text of each deck that has errors; its valid cards are still
+    /// loaded.
     ///
     /// # Errors
-    /// [`ShelfError`]
+    /// Returns a [`CollectionError`] if the header is missing or from a newer version.
     pub fn parse(text: &str) -> Result<(Shelf, String), ShelfError> {
         let (first, rest) = text.split_once('\n').unwrap_or((text, ""));
         let version = first.strip_prefix(FORMAT).and_then(|rest| rest.strip_prefix(',')?.trim().parse::<u32>().ok());
@@ -58,7 +60,7 @@ impl Shelf {
         Ok((shelf, damaged))
     }
 
-    /// The text to keep.
+    /// Serialises the collection for storage.
     pub fn to_text(&self) -> String {
         let mut text = format!("{FORMAT},{VERSION}\n");
         for deck in &self.decks {
@@ -67,17 +69,17 @@ impl Shelf {
         text
     }
 
-    /// The decks, by their ids.
+    /// Returns the decks, sorted by id.
     pub fn decks(&self) -> &[OwnDeck] {
         &self.decks
     }
 
-    /// The deck of an id.
+    /// Looks up a deck by id.
     pub fn deck(&self, id: &str) -> Option<&OwnDeck> {
         self.decks.iter().find(|deck| deck.id == id)
     }
 
-    /// Adds a deck, or replaces the one with its id if that is not later.
+    /// Inserts a deck. If the id is taken, the later deck wins.
     pub fn put(&mut self, deck: OwnDeck) {
         match self.decks.binary_search_by(|known| known.id.cmp(&deck.id)) {
             Err(place) => self.decks.insert(place, deck),
@@ -86,10 +88,10 @@ impl Shelf {
         }
     }
 
-    /// A deck under a name that no other has.
+    /// Returns a copy of `deck` with a number appended to its id and title, so that the id is unused.
     pub fn beside(&self, deck: &OwnDeck) -> OwnDeck {
         let numbered = |n: usize| OwnDeck {
-            // Cut, so that the number has room.
+            // Truncate to leave room for the number.
             id: slug(&format!("{:.26}-{n}", deck.id), DECK_ID_MAX),
             title: format!("{} ({n})", deck.title),
             ..deck.clone()
@@ -98,18 +100,17 @@ impl Shelf {
         free.unwrap_or_else(|| deck.clone())
     }
 
-    /// Takes a deck away.
     pub fn remove(&mut self, id: &str) {
         self.decks.retain(|deck| deck.id != id);
     }
 
-    /// Adds all that another shelf holds.
+    /// Merges in the decks of `other`.
     pub fn join(&mut self, other: &Shelf) {
         other.decks.iter().for_each(|deck| self.put(deck.clone()));
     }
 }
 
-/// The parts of a text, each from a line that begins a deck to the next. What stands before the first is one, too.
+/// Splits the text at each deck header. Any text before the first header is a section too.
 fn parts(text: &str) -> impl Iterator<Item = &str> {
     let mut starts = if text.is_empty() || text.starts_with(HEAD) { Vec::new() } else { vec![0] };
     let mut at = 0;
@@ -123,7 +124,7 @@ fn parts(text: &str) -> impl Iterator<Item = &str> {
     starts.into_iter().zip(ends).map(move |(start, end)| &text[start..end])
 }
 
-/// A deck, and how many of its lines are damaged.
+/// Parses one deck and counts its corrupt lines.
 fn deck(part: &str) -> Option<(OwnDeck, usize)> {
     let (head, cards) = part.split_once('\n')?;
     let mut words = head.strip_prefix(HEAD)?.splitn(3, ' ');

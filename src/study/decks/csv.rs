@@ -1,22 +1,23 @@
-//! A deck as comma-separated values (RFC 4180): a line of names, then a line a card.
+//! The canonical CSV format of a deck (RFC 4180): a header row, then one row per card.
 //!
 //! ```text
 //! id,question,answer,why,wrong 1,why wrong 1,belief 1,step 1,unit,tolerance,lab,scenario
 //! ```
 //!
-//! This is what we write, for the browser's storage and for spreadsheets. `sheet` reads the tables that people bring.
+//! It is used for localStorage and for spreadsheet export. Arbitrary tables from users go through
+//! `import::spreadsheet`.
 
 use super::card_draft::{Field, NAMES, named};
 use super::{Draft, Fault, Place, Read, inline_markdown};
 use crate::platform::file_import::delimited::{MARK, Row, Rows, guarded};
 
-/// A column: its name, and which one it is of several.
+/// A column's field name and index, or `None` if it is ignored.
 pub type Column = Option<(&'static str, usize)>;
 
-/// What a cell says.
+/// Converts a raw cell to the text of its field.
 pub type Said<'a> = &'a dyn Fn(String) -> String;
 
-/// Reads cards as [`write`] wrote them; what is wrong with a card costs that card.
+/// Parses cards written by [`write()`]. An invalid row loses only its own card.
 pub fn kept(text: &str) -> Read {
     let mut read = Read::default();
     let mut rows = Rows::new(text, ',');
@@ -30,7 +31,7 @@ pub fn kept(text: &str) -> Read {
     read
 }
 
-/// Where a row begins, and what it says of a card; `cell_text` gives what a cell says.
+/// Returns a row's position and its card fields, passing each cell through `decode`.
 pub fn fields(
     row: Result<Row, Fault>,
     columns: &[Column],
@@ -43,7 +44,7 @@ pub fn fields(
     };
     let place = row.first().map_or_else(Place::default, |(_, place)| *place);
     let found = row.iter().rposition(|(text, _)| !text.trim().is_empty()).map_or(0, |last| last + 1);
-    // Nobody types a tab or a bar within a text by mistake.
+    // Extra cells suggest an unquoted separator, but tabs and bars are not typed in text by accident.
     let sign = match separator {
         ',' => "comma",
         ';' => "semicolon",
@@ -62,15 +63,15 @@ pub fn fields(
     (place, Ok(row.into_iter().zip(columns).filter_map(field).collect()))
 }
 
-/// Writes cards, with those columns that they need.
+/// Serialises cards, with only the columns that they use.
 pub fn write(cards: &[Draft]) -> String {
     written(cards, |text| text)
 }
 
-/// The same for spreadsheets: they take the mark at the start for UTF-8, and no cell for a formula.
+/// Serialises cards for spreadsheets: adds a UTF-8 BOM and escapes cells against formula injection.
 pub fn for_spreadsheets(cards: &[Draft]) -> String {
     let cell = |text: String| {
-        // `sheet` takes a backslash for one of ours only where all of a text is written so.
+        // The importer treats backslashes as escapes only if the whole text is escaped consistently.
         guarded(if text.contains('\\') { inline_markdown::write(&inline_markdown::parse(&text)) } else { text })
     };
     format!("{MARK}{}", written(cards, cell))
@@ -81,7 +82,7 @@ fn written(cards: &[Draft], to_cell: fn(String) -> String) -> String {
     let mut columns: Vec<(usize, usize, usize)> = Vec::new();
     for field in rows.iter().flatten() {
         let rank = NAMES.iter().position(|name| *name == field.name).unwrap_or_default();
-        // Each wrong answer stands beside what is wrong with it.
+        // Keep each distractor next to its explanation and misconception.
         let group = if OF_WRONG.contains(&field.name) { 4 } else { rank };
         let column = (group, field.n, rank);
         if let Err(place) = columns.binary_search(&column) {
@@ -109,7 +110,7 @@ fn line(cells: impl Iterator<Item = String>) -> String {
             line.push(',');
         }
         if text.contains([',', '"', '\n', '\r', '\t', ';', '#']) {
-            // On the shelf a line that begins with `#` begins a deck.
+            // In the stored collection, a line starting with `#` would be a deck header.
             line += &format!("\"{}\"", text.replace('"', "\"\"").replace("\n#", "\n #"));
         } else {
             line += &text;

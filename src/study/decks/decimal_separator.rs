@@ -1,28 +1,27 @@
-//! What a point and a comma mean in the numbers of a table: `1.500` is 1500 where shares are written `99,95`.
+//! Detects a table's decimal separator: `1.500` means 1500 in a file that also contains `99,95`.
 //!
-//! Numbers that can be read in one way only tell it for those that can be read in two. Where none does, and the file
-//! comes from a program that writes commas as often as points, the author is asked instead of guessing.
+//! Unambiguous numbers decide how the ambiguous ones are read. If there are none, and the file's format does not
+//! suggest a convention, the ambiguous number is reported as an error rather than guessed.
 
 use super::Fault;
 use super::card_draft::Field;
 use crate::platform::query::shortened;
 
-/// What begins the decimals in a file.
+/// The decimal separator used in a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Decimals {
     Point,
     Comma,
-    /// Nothing says it, but between commas people write points.
+    /// No evidence, but comma-separated files normally use a point.
     Usual,
-    /// It can be either.
     Open,
 }
 
-/// The fields of a card that are numbers, if it has a unit.
+/// Fields that hold numbers if the card has a unit.
 const NUMBERS: [&str; 2] = ["answer", "tolerance"];
 
 impl Decimals {
-    /// What the numbers of these rows say.
+    /// Infers the separator from the numbers in `rows`.
     pub fn of<'a>(rows: impl Iterator<Item = &'a Vec<Field>>, separator: char) -> Decimals {
         let (mut has_point, mut has_comma) = (false, false);
         for field in rows.filter(|row| has_unit(row)).flatten().filter(|field| NUMBERS.contains(&field.name)) {
@@ -33,17 +32,17 @@ impl Decimals {
         }
         match (has_point, has_comma) {
             (true, false) => Decimals::Point,
-            // A workbook writes its own numbers with points, whatever its author typed in texts.
+            // A workbook's numeric cells always use points, whatever the author typed in text cells.
             (false, true) if separator != ',' => Decimals::Comma,
             (false, false) if separator == ',' => Decimals::Usual,
             _ => Decimals::Open,
         }
     }
 
-    /// The fields of a card, with those numbers written plainly that could be read in two ways.
+    /// Rewrites a card's ambiguous numbers with a decimal point and no thousands separator.
     ///
     /// # Errors
-    /// Nothing tells how one is meant.
+    /// Fails if a number is ambiguous and the file's convention is unknown.
     pub fn settle(self, mut row: Vec<Field>) -> Result<Vec<Field>, Fault> {
         if self == Decimals::Usual || !has_unit(&row) {
             return Ok(row);
@@ -78,7 +77,7 @@ fn is_no_figure(letter: char) -> bool {
     !letter.is_ascii_digit() && letter != '.' && letter != ','
 }
 
-/// Whether a figure can have thousands or decimals: one sign, and three digits behind it.
+/// Returns whether a number has a single separator followed by three digits, which could be thousands or decimals.
 fn is_open(figure: &str) -> bool {
     figure.split_once(['.', ',']).is_some_and(|(whole, rest)| {
         let is_whole = (1..=3).contains(&whole.len()) && !whole.starts_with('0');
@@ -86,7 +85,7 @@ fn is_open(figure: &str) -> bool {
     })
 }
 
-/// What begins the decimals of a figure, if it can be read in one way only.
+/// Returns a number's decimal separator, if it is unambiguous.
 fn decimal(figure: &str) -> Option<char> {
     let figure = figure.trim_end_matches(['.', ',']);
     let last = figure.rfind(['.', ','])?;
@@ -94,7 +93,7 @@ fn decimal(figure: &str) -> Option<char> {
     let other = if sign == '.' { ',' } else { '.' };
     match () {
         () if is_open(figure) => None,
-        // Between thousands: 1.234.567
+        // A repeated mark separates thousands: 1.234.567
         () if whole.contains(sign) => Some(other),
         () => Some(sign),
     }
@@ -105,7 +104,7 @@ mod tests {
     use super::*;
     use crate::study::decks::Place;
 
-    /// The answers of a file, as they are understood.
+    /// Asserts how a file's space-separated `answers` are resolved.
     fn check(separator: char, answers: &str, expect: &str) {
         let field = |name, text: &str| Field { name, n: 0, text: text.to_owned(), place: Place::default() };
         let row = |answer: &str| vec![field("answer", answer), field("unit", "count")];

@@ -1,30 +1,30 @@
-//! Changing a deck in the page: another question or answer for a card, a card more, a card less.
+//! Edit operations on a deck: change a card's question or answer, add, remove or restore a card.
 //!
-//! Each change is made to the deck as the browser keeps it at that moment, so two tabs may change one deck. Nothing
-//! that was written is lost: if another tab has changed the same text or removed the card, both versions stay.
+//! Each edit is applied to the deck as currently stored, as a three-way merge, so two tabs can edit the same deck. No
+//! text is lost: if another tab changed the same field, both versions are kept, and a card that it removed is restored.
 //!
-//! A card keeps its id, whatever its texts say, and so what the student knows of it.
+//! A card keeps its id whatever its text becomes, and with it its review history.
 
 use super::card_draft::{Draft, Field};
 use super::{ID_MAX, N_CARDS_MAX, OwnDeck, Place, slug};
 
-/// The texts that can be changed, by their names in a table.
+/// The editable fields.
 const QUESTION_AND_ANSWER: [&str; 2] = ["question", "answer"];
 
-/// One change.
+/// One edit to a deck.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Edit {
-    /// Gives a card, which is here as it was when the typing began, another question or answer.
+    /// Sets a card's question and answer. The draft is the card as it was when editing began.
     Rewrite(Draft, [String; 2]),
     /// Adds a card with a question and an answer.
     Add([String; 2]),
-    /// Takes the card of an id away.
+    /// Removes the card with this id.
     Remove(String),
-    /// Puts a card back to its place.
+    /// Reinserts a removed card at this index.
     PutBack(usize, Draft),
 }
 
-/// What came of it, as a sentence; or the fault and its fix, as the end of one. After a fault the deck is as it was.
+/// A confirmation sentence, or an error clause that names the problem and the fix. An error leaves the deck unchanged.
 pub type Edited = Result<&'static str, String>;
 
 const SAVED: &str = "Saved.";
@@ -35,7 +35,7 @@ const PUT_BACK: &str = "The card is back.";
 const BACK: &str = "Another tab has removed this card. It is back, at the end of the deck.";
 
 impl Edit {
-    /// Makes the change.
+    /// Applies the edit to `deck`.
     ///
     /// # Errors
     /// See [`Edited`].
@@ -75,7 +75,7 @@ fn rewrite(deck: &mut OwnDeck, before: &Draft, texts: &[String; 2]) -> Edited {
     Ok(SAVED)
 }
 
-/// The texts of a card that can be changed.
+/// Returns a card's question and answer.
 pub fn texts_of(card: &Draft) -> [&str; 2] {
     [&card.prompt, &card.answer]
 }
@@ -86,20 +86,20 @@ fn fields(texts: &[String; 2]) -> Vec<Field> {
     QUESTION_AND_ANSWER.into_iter().zip(texts).map(field).collect()
 }
 
-/// A card with other texts.
+/// Returns the card with a new question and answer, revalidated.
 fn with(card: &Draft, texts: &[String; 2]) -> Result<Draft, String> {
     let others = card.fields().into_iter().filter(|field| !QUESTION_AND_ANSWER.contains(&field.name));
     let fields: Vec<Field> = others.chain(fields(texts)).collect();
     Draft::read(&fields, Place::default()).map_err(|fault| fault.what)
 }
 
-/// Adds a card, under an id that no other has.
+/// Inserts a card, adding a number to its id if that is taken.
 fn add(deck: &mut OwnDeck, at: usize, card: Draft) -> Result<(), String> {
     if deck.cards.len() == N_CARDS_MAX {
         return Err(format!("a deck has at most {N_CARDS_MAX} cards; put this card into another"));
     }
     let is_free = |id: &String| deck.cards.iter().all(|card| card.id != *id);
-    // Cut, so that the number has room.
+    // Truncate to leave room for the number.
     let numbered = (2..).map(|n| slug(&format!("{:.50}-{n}", card.id), ID_MAX));
     let id = std::iter::once(card.id.clone()).chain(numbered).find(is_free).unwrap_or_default();
     deck.cards.insert(at.min(deck.cards.len()), Draft { id, ..card });
@@ -120,7 +120,7 @@ mod tests {
         [question, answer].map(str::to_owned)
     }
 
-    /// What came of some changes, and the deck in the end.
+    /// Applies `edits`, and asserts the last message and the resulting cards.
     fn check(edits: &[Edit], expected_message: &str, cards: &str) {
         let mut deck = deck();
         let mut edited = Ok("");
@@ -175,13 +175,13 @@ mod tests {
     fn two_tabs_change_one_deck_and_no_text_is_lost() {
         let [_, b, c] = deck().cards.try_into().expect("three cards");
         let of = |card: &Draft, question: &str, answer: &str| Edit::Rewrite(card.clone(), texts(question, answer));
-        // One changes the question and one the answer.
+        // One tab changes the question, the other the answer.
         check(
             &[of(&c, "Why not?", "So"), of(&c, "Why?", "Because")],
             SAVED,
             "a Is it? Yes · b How many? 3 · c Why not? Because",
         );
-        // Both write the same.
+        // Both tabs make the same change.
         check(
             &[of(&c, "Why not?", "So"), of(&c, "Why not?", "So")],
             SAVED,

@@ -1,19 +1,19 @@
-//! The running text of own decks: a small part of Markdown.
+//! Parser and writer for the inline Markdown subset used in user decks.
 //!
 //! ```text
 //! *emphasis*  **strong**  `code`  [text](https://example.org/)  \*
 //! ```
 //!
-//! Nothing is a fault: what has no meaning here stands as it was written, HTML above all. So do stars within words, in
-//! paths and in sums, and backslashes before anything but a mark. An address is shown as text
-//! and not as a link, because nobody has read what it leads to.
+//! Parsing never fails: anything unrecognised is literal text, HTML in particular. So are asterisks inside words, paths
+//! and products, and backslashes that do not escape a markup character. URLs are shown as text rather than links,
+//! because their targets have not been vetted.
 
 use crate::content::Inline;
 
-/// How deep emphasis is looked for within emphasis.
+/// Maximum nesting depth of emphasis.
 const DEPTH_MAX: usize = 4;
 
-/// Reads a text.
+/// Parses inline Markdown.
 pub fn parse(text: &str) -> Vec<Inline> {
     within(text, DEPTH_MAX)
 }
@@ -40,12 +40,12 @@ fn within(text: &str, depth: usize) -> Vec<Inline> {
     parts
 }
 
-/// Whether a letter has a meaning of its own, which a backslash takes away.
+/// Returns whether `c` is a markup character, which a backslash escapes.
 pub fn is_mark(letter: &char) -> bool {
     matches!(letter, '\\' | '`' | '*' | '[')
 }
 
-/// Whether emphasis may begin behind a text: not within a word, a path or a sum.
+/// Returns whether emphasis can start after `before`, which rules out words, paths and products.
 fn opens(before: &str) -> bool {
     before
         .chars()
@@ -60,7 +60,7 @@ fn push(parts: &mut Vec<Inline>, part: Inline) {
     }
 }
 
-/// A part and how many bytes it takes, or none where it is not one.
+/// A parsed element and its length in bytes, or `None` if there is no match.
 type Found = Option<(Inline, usize)>;
 
 fn escaped(rest: &str) -> Found {
@@ -78,7 +78,7 @@ fn emphasis(rest: &str, depth: usize) -> Found {
     let inner = &rest[mark.len()..];
     let length = closing(inner, mark)?;
     let text = &inner[..length];
-    // Between spaces a star multiplies.
+    // An asterisk between spaces is a multiplication sign.
     let is_in_word = inner[length + mark.len()..].starts_with(|letter: char| letter.is_ascii_alphanumeric());
     if text.is_empty() || text.starts_with(' ') || text.ends_with(' ') || is_in_word {
         return None;
@@ -88,7 +88,7 @@ fn emphasis(rest: &str, depth: usize) -> Found {
     Some((part, length + 2 * mark.len()))
 }
 
-/// Where a mark closes: not in code, not escaped, and one star is none of two.
+/// Finds the closing delimiter, skipping code spans and escapes. `*` does not match `**`.
 fn closing(text: &str, mark: &str) -> Option<usize> {
     let bytes = text.as_bytes();
     let mut at = 0;
@@ -116,7 +116,7 @@ fn address(rest: &str) -> Found {
     is_ours.then(|| (Inline::Text(format!("{name} ({address})")), name.len() + address.len() + 4))
 }
 
-/// A text as somebody would write it, for a file. Links lose where they lead to, but for those to other sites.
+/// Serialises inline content as Markdown. Internal links become plain text; external links are kept.
 pub fn write(text: &[Inline]) -> String {
     use crate::content::Target;
     let part = |part: &Inline| match part {
@@ -130,7 +130,7 @@ pub fn write(text: &[Inline]) -> String {
     text.iter().map(part).collect()
 }
 
-/// A text in which nothing has a meaning.
+/// Escapes all markup characters.
 fn guarded(text: &str) -> String {
     let mut guarded = String::new();
     for letter in text.chars() {
@@ -148,7 +148,7 @@ mod tests {
     use crate::content::plain;
     use proptest::prelude::*;
 
-    /// The parts, each in brackets of its own.
+    /// Renders the parse tree with a distinct bracket for each kind of element.
     fn shown(parts: &[Inline]) -> String {
         let part = |part: &Inline| match part {
             Inline::Text(text) => text.clone(),

@@ -1,18 +1,18 @@
-//! Decks of the reader's own: cards that somebody wrote elsewhere, opened from a file and kept in this browser.
+//! User-created flashcard decks, imported from a file and stored in localStorage.
 //!
 //! ```text
-//! file ──toml, sheet──▶ Fields ──▶ Draft ──▶ OwnDeck ──▶ Shelf (all decks, as text in the browser's storage)
-//!                                   └────▶ the same words that a topic of ours has: study, exam, export know no other
+//! file ──import──▶ fields ──▶ CardDraft ──▶ UserDeck ──▶ DeckCollection (all decks, as text in localStorage)
+//!                                              └──▶ a topic with ordinary cards, for study, exams and export
 //! ```
 //!
-//! A file is read within limits, and what is wrong with a card costs that card alone: each fault says where it is, what
-//! it is and what would be right. Decks are sent nowhere. Their cards are named `own-<deck>--<card>`, so that a file
-//! that is opened again replaces the deck and leaves the memory of its cards.
+//! Imports are size-limited. An invalid card is skipped and the others are imported; each error gives its position, the
+//! problem and the fix. Decks are never uploaded. Card ids have the form `own-<deck>--<card>`, so re-importing a file
+//! replaces the deck but keeps its cards' review history.
 //!
-//! The browser keeps decks as CSV, whichever way they came: one reader of a few kilobytes serves every page that
-//! studies them, and the parser of TOML is part of the program of one page.
+//! Decks are always stored as CSV, whatever format they came in. Every page that studies them then needs only one parser
+//! of a few kilobytes, and the TOML parser stays in the chunk of a single page.
 //!
-//! Left out: pictures, templates with drawn numbers, and predictions, which only tests can hold against the model.
+//! Not supported: images, templates with random numbers, and predictions, which only tests can check against the model.
 
 mod card_draft;
 mod collection;
@@ -37,37 +37,37 @@ pub use topic::{deck_of, topic_of};
 
 use crate::platform::file_import::{Reading, Unread};
 
-/// The most bytes of a file.
+/// Maximum file size in bytes.
 pub const BYTES_MAX: usize = 1_000_000;
-/// The most cards of a deck.
+/// Maximum number of cards in a deck.
 pub const N_CARDS_MAX: usize = 2_000;
-/// The most characters of a deck's title.
+/// Maximum length of a deck's title, in characters.
 pub const TITLE_MAX: usize = 80;
-/// The most characters of a card's id.
+/// Maximum length of a card id, in characters.
 pub const ID_MAX: usize = 60;
-/// The most characters of a deck's id.
+/// Maximum length of a deck id, in characters.
 pub const DECK_ID_MAX: usize = 30;
-/// How many faults are told.
+/// Maximum number of errors reported per import.
 pub const N_FAULTS_TOLD: usize = 50;
 
-/// What the ids of own decks and cards begin with; no card of ours does.
+/// Prefix of user deck and card ids. No built-in id starts with it.
 pub const PREFIX: &str = "own-";
 
-/// A deck of the reader's own.
+/// A user-created deck.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct OwnDeck {
-    /// Small letters, digits and single hyphens.
+    /// Lower-case letters, digits and single hyphens.
     pub id: String,
-    /// When it was opened, in milliseconds since 1970: of two with an id, the later one counts.
+    /// Time of the import or last edit, as Unix milliseconds. Of two decks with the same id, the later one wins.
     pub at: u64,
     pub title: String,
     pub cards: Vec<Draft>,
 }
 
-/// Reads a file, whose name or text says whether it is TOML; anything else is a table or a list of questions.
+/// Parses a deck file. It is TOML if its name or content says so, and otherwise a table or a list of questions.
 ///
 /// # Errors
-/// It can be read in several ways.
+/// Fails if the file is ambiguous and the user has to choose an interpretation.
 pub fn read(name: &str, text: &str, reading: Reading) -> Result<Read, Unread> {
     let is_named = name.rsplit_once('.').is_some_and(|(_, ending)| ending.eq_ignore_ascii_case("toml"));
     if is_named || text.lines().any(|line| line.trim_start().starts_with(crate::study::decks::import::toml::CARDS)) {
@@ -76,29 +76,30 @@ pub fn read(name: &str, text: &str, reading: Reading) -> Result<Read, Unread> {
     crate::study::decks::import::spreadsheet::read(text, reading)
 }
 
-/// What was read of a file.
+/// The result of parsing a deck file.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Read {
-    /// The id that the file gives its deck.
+    /// The deck id, if the file specifies one.
     pub id: Option<String>,
-    /// The title that the file gives its deck.
+    /// The deck title, if the file specifies one.
     pub title: Option<String>,
-    /// The cards that could be read, in the order of the file.
+    /// The valid cards, in file order.
     pub cards: Vec<Draft>,
-    /// What is wrong with the others; at most [`N_FAULTS_TOLD`].
+    /// Errors for the invalid cards, up to [`N_ERRORS_MAX`].
     pub faults: Vec<Fault>,
-    /// All faults.
+    /// Total number of errors, including those not listed.
     pub n_faults: usize,
-    /// What was left out on purpose, in sentences.
+    /// Messages about content that was deliberately skipped.
     pub notes: Vec<String>,
 }
 
 impl Read {
-    /// Takes in a card, or notes why not. `place` is where it begins.
+    /// Adds a card or records its error. `position` is where the card starts.
     fn take(&mut self, card: Result<Draft, Fault>, place: Place) {
         let is_there = |id: &str| self.cards.iter().any(|known| known.id == id);
         let card = card.map(|card| match is_there(&card.id) && card.id == card_draft::id_of(&card.prompt) {
-            // Nobody wrote this id: two questions in the same words differ in something else.
+            // The id was generated from the question. Two cards with the same question may differ elsewhere, so hash
+            // all their text.
             true => Draft { id: card_draft::id_of(&card.all_words()), ..card },
             false => card,
         });
@@ -127,7 +128,7 @@ impl Read {
         }
     }
 
-    /// A file that is longer than is read.
+    /// Returns the result for a file above the size limit.
     fn too_long(bytes: usize) -> Read {
         let mut read = Read::default();
         let message =
@@ -136,7 +137,7 @@ impl Read {
         read
     }
 
-    /// The deck, with an id and a title by the name of its file where it has none of its own.
+    /// Builds the deck. A missing id or title is derived from the file name.
     pub fn into_deck(self, file_name: &str, at: u64) -> OwnDeck {
         let stem = file_name.rsplit_once('.').map_or(file_name, |(stem, _)| stem).trim();
         let title = card_draft::one_line(self.title.as_deref().unwrap_or(stem));
@@ -148,13 +149,14 @@ impl Read {
 }
 
 impl OwnDeck {
-    /// The id of its topic: `own-<deck>`.
+    /// Returns the id of the deck's topic: `own-<deck>`.
     pub fn topic(&self) -> String {
         format!("{PREFIX}{}", self.id)
     }
 }
 
-/// A text as an id: small letters, digits and single hyphens. One that has none of them is named by its hash.
+/// Converts text to an id of lower-case ASCII letters, digits and single hyphens. Text without any of these is hashed
+/// instead.
 pub fn slug(text: &str, chars_max: usize) -> String {
     let mut slug = String::new();
     for letter in text.chars() {
@@ -169,7 +171,7 @@ pub fn slug(text: &str, chars_max: usize) -> String {
     if slug.is_empty() { format!("x-{}", hashed(text)) } else { slug.to_owned() }
 }
 
-/// A short name of a text.
+/// Returns a short, stable hash of `text`.
 fn hashed(text: &str) -> String {
     let mut hash = faultline_model::prng::Fnv1a::default();
     hash.bytes(text.as_bytes());

@@ -1,4 +1,4 @@
-//! Cards of own decks that ask for a number: the answer is written down, where a template's is computed.
+//! Numeric cards in user decks. Their answer is a fixed value, whereas a built-in template computes it.
 
 use faultline_model::tick::Tick;
 
@@ -7,12 +7,11 @@ use crate::content::{Draw, Numeric, Tolerance, Unit};
 use crate::platform::query::shortened;
 use crate::study::practice::{GIVEN, Value, answer};
 
-/// What a tolerance is where the author names none: of a count none, of anything else this, in millionths.
+/// Default relative tolerance in parts per million. Counts default to exact.
 const USUAL_PPM: u32 = 10_000;
 const PPM: std::ops::RangeInclusive<u32> = 100..=500_000;
 
-/// Names the unit of a card as we do, where its author wrote `%`, `min` or `hours`. An answer without a unit gets that
-/// one.
+/// Maps a unit such as `%`, `min` or `hours` to its canonical name, and appends it to the answer if missing.
 pub fn with_known_unit(fields: &mut [Field]) {
     let at = |name| fields.iter().position(|field| field.name == name);
     let (Some(answer), Some(unit)) = (at("answer"), at("unit")) else { return };
@@ -27,10 +26,10 @@ pub fn with_known_unit(fields: &mut [Field]) {
     }
 }
 
-/// Makes a question of an answer as it is shown, its unit and its tolerance.
+/// Builds a numeric question from the answer as displayed, its unit and its tolerance.
 ///
 /// # Errors
-/// What is wrong with one of them, and what would be right.
+/// Returns a message that names the invalid value and the expected form.
 pub fn numeric(answer: &str, unit: &str, tolerance: &str) -> Result<Numeric, String> {
     let known = Unit::ALL.iter().find(|(name, _)| *name == unit).map(|(_, unit)| *unit);
     let unit = known.ok_or_else(|| {

@@ -1,17 +1,17 @@
-//! A deck that is opened again after its author has mended a word: its cards stay those that the student knows.
+//! Matches the cards of a re-imported deck to the existing ones, so that fixing a typo keeps the review history.
 //!
-//! A card without an id of its author's is named by its question. If the question changes a little and the answers
-//! stay, it is the same card, and gets the id that it had.
+//! A card without an explicit id gets one from the hash of its question. If the question changes slightly and the
+//! answers stay the same, the card is treated as the same one and keeps its old id.
 
 use super::OwnDeck;
 use super::card_draft::{Draft, id_of, one_line};
 
-/// How many cards of a new deck are not in the one that it replaces.
+/// Counts the cards of `deck` that are not in the deck it replaces.
 pub fn n_new(deck: &OwnDeck, known: &OwnDeck) -> usize {
     deck.cards.iter().filter(|card| !has(known, &card.id)).count()
 }
 
-/// Gives the cards of a new deck the ids that they have in the one that it replaces.
+/// Gives cards with generated ids the id of the most similar card in the deck being replaced.
 pub fn recognise(deck: &mut OwnDeck, known: &OwnDeck) {
     let mut gone: Vec<&Draft> = known.cards.iter().filter(|card| !has(deck, &card.id)).collect();
     let is_named = |card: &Draft| card.id != id_of(&card.prompt) && card.id != id_of(&card.all_words());
@@ -27,7 +27,8 @@ fn has(deck: &OwnDeck, id: &str) -> bool {
     deck.cards.iter().any(|card| card.id == id)
 }
 
-/// How much of a question is still there, in thousandths; nothing if it is another card.
+/// Scores two cards by their questions' common prefix and suffix, in thousandths. Returns `None` if they are different
+/// cards.
 fn likeness(old: &Draft, new: &Draft) -> Option<usize> {
     let [before, after] = [old, new].map(|card| one_line(&card.prompt).to_lowercase().chars().collect::<Vec<char>>());
     if before == after {
@@ -46,10 +47,10 @@ mod tests {
     use super::*;
     use crate::study::decks::{csv, read};
 
-    /// Which cards of a deck keep what is known of them when it is opened again.
+    /// Asserts, for each card of `after`, the index of its match in `before`, or `new`.
     fn check(before: &str, after: &str, expect: &str) {
         let deck = |text: &str| read("x.csv", text, Default::default()).expect("it is clear").into_deck("x.csv", 0);
-        // As the browser keeps it.
+        // Round-trip through storage.
         let mut known = deck(before);
         known.cards = csv::kept(&csv::write(&known.cards)).cards;
         let mut deck = deck(after);

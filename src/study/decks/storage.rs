@@ -1,4 +1,9 @@
-//! Keeps the own decks in the browser's storage. Each page that shows them reads them there.
+//! Persists user decks in localStorage and syncs them between tabs. Each page that uses decks loads them with this
+//! hook.
+//!
+//! All decks are stored as one line-based text under the rules in `study::progress::storage`: unreadable decks are
+//! quarantined, and a text from a newer version is left untouched. Every change re-reads storage first and applies to
+//! the deck as stored at that moment, so one tab does not overwrite another's work.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -12,7 +17,7 @@ use super::{OwnDeck, topic_of};
 use crate::content::{self, Topic};
 use crate::study::progress::storage::{Browser, DECKS, Status, Storage, Texts};
 
-/// The decks and what can be done with them.
+/// Handle for reading and changing the user's decks.
 #[derive(Clone, PartialEq)]
 pub struct DecksHandle {
     pub shelf: Rc<Shelf>,
@@ -23,21 +28,21 @@ pub struct DecksHandle {
 }
 
 impl DecksHandle {
-    /// Adds a deck, or replaces the one with its id, and keeps it.
+    /// Adds or replaces a deck and saves it.
     pub fn put(&self, deck: OwnDeck) {
         self.change(move |shelf| replace(shelf, deck.clone()));
         self.refresh();
     }
 
-    /// Takes a deck away. What is known of its cards stays.
+    /// Removes a deck. Its cards' review history is kept.
     pub fn remove(&self, id: &str) {
         let id = id.to_owned();
         self.change(move |shelf| shelf.remove(&id));
         self.refresh();
     }
 
-    /// Changes a deck as the browser keeps it now. `shown` is the deck as the page has it: if another tab has removed
-    /// it, it comes back. Its topic has the change after a [`refresh`](Self::refresh).
+    /// Applies an edit to the deck as currently stored. `rendered` is the page's copy, which is restored if another tab
+    /// has removed the deck. The deck's topic reflects the edit after a [`refresh`](Self::refresh).
     pub fn edit(&self, shown: &OwnDeck, edit: Edit) -> Edited {
         let (shown, edited) = (shown.clone(), Rc::new(RefCell::new(Ok(""))));
         let outcome = edited.clone();
@@ -51,7 +56,7 @@ impl DecksHandle {
         edited.replace(Ok(""))
     }
 
-    /// Takes in what the browser keeps, and makes the topics anew if the decks have changed.
+    /// Reloads from storage, and rebuilds the topics if the decks have changed.
     pub fn refresh(&self) {
         self.state.dispatch(Action::Refresh);
     }
@@ -60,25 +65,25 @@ impl DecksHandle {
         self.state.dispatch(Action::Change(Box::new(change)));
     }
 
-    /// The topic of a deck's id.
+    /// Returns the topic for a deck id.
     pub fn topic(&self, deck: &str) -> Option<&'static Topic> {
         self.topics.iter().copied().find(|topic| topic.id.strip_prefix(super::PREFIX) == Some(deck))
     }
 
-    /// The topics of the site and then the own decks.
+    /// Returns the built-in topics followed by the user's decks.
     pub fn all_topics(&self) -> Vec<&'static Topic> {
         content::open_topics().chain(self.topics.iter().copied()).collect()
     }
 }
 
-/// Puts a deck in the place of the one with its id. It was chosen now, whatever the clock says of the one before.
+/// Replaces the deck with the same id. Its timestamp is raised if needed, so that it wins despite clock skew.
 fn replace(shelf: &mut Shelf, deck: OwnDeck) {
     let at = shelf.deck(&deck.id).map_or(deck.at, |known| deck.at.max(known.at + 1));
     shelf.put(OwnDeck { at, ..deck });
 }
 
 thread_local! {
-    /// The last state, for the pages that follow: a browser that keeps nothing would forget the decks there.
+    /// The latest state, carried across navigation. Without it, decks would be lost when storage is unavailable.
     static LAST: RefCell<Option<Kept>> = const { RefCell::new(None) };
 }
 
@@ -87,14 +92,15 @@ struct Kept {
     shelf: Rc<Shelf>,
     status: Status,
     topics: Vec<&'static Topic>,
-    /// The decks that the topics were made of. Topics stay in memory for good, so they are not made for each change.
+    /// The decks that `topics` was built from. Topics are leaked to get `'static`, so they are not rebuilt on every
+    /// edit.
     in_topics: Rc<Shelf>,
-    /// What the storage held when it was last looked at: other texts are another tab's.
+    /// The storage contents as last read. A difference means that another tab has written.
     texts: Texts,
 }
 
 enum Action {
-    /// Take in what the storage holds.
+    /// Reload from storage.
     Refresh,
     Change(Box<dyn FnMut(&mut Shelf)>),
 }
@@ -123,7 +129,7 @@ impl Kept {
         }
     }
 
-    /// With what another tab has kept since, and with a change, which is kept if the browser lets us.
+    /// Reloads from storage, applies `change` if there is one, and tries to save the result.
     fn with(&self, storage: &dyn Storage, change: Option<&mut dyn FnMut(&mut Shelf)>) -> Kept {
         let texts = DECKS.texts(storage);
         let is_change = change.is_some();
@@ -131,7 +137,7 @@ impl Kept {
         if is_known && !is_change {
             return self.clone();
         }
-        // Who removed the last deck left a text without one: where there is none, the browser's data were cleared.
+        // Removing the last deck leaves an empty collection, so a missing key means that site data was cleared.
         let is_cleared = self.status.is_kept() && texts.as_ref().is_ok_and(Vec::is_empty);
         let mut shelf = Shelf::default();
         let found = DECKS.take(texts.as_ref().unwrap_or(&self.texts), &mut |text| match Shelf::parse(text) {
@@ -143,7 +149,7 @@ impl Kept {
             Err(ShelfError::OtherFormat) => Ok(text.to_owned()),
         });
         let stored = shelf.clone();
-        // What only this page holds would be lost with what it reads.
+        // Keep decks that exist only in memory.
         if is_cleared || !self.status.is_kept() {
             shelf.join(&self.shelf);
         }
@@ -165,7 +171,7 @@ impl Kept {
     }
 }
 
-/// The own decks, read when the page has been drawn and whenever another tab keeps something.
+/// Loads the user's decks after the first render, and again whenever another tab writes to storage.
 #[hook]
 pub fn use_deck_keeper() -> DecksHandle {
     let state = use_reducer_eq(|| LAST.with_borrow(Clone::clone).unwrap_or_else(Kept::unread));

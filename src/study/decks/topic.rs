@@ -1,11 +1,11 @@
-//! Own decks as topics of the site, so that pages need not know whose a card is; and topics as decks to start from.
+//! Converts user decks to topics, so that pages treat all cards alike, and built-in topics to editable decks.
 
 use super::card_draft::{Draft, Kind, Wrong};
 use super::numeric_card::numeric;
 use super::{OwnDeck, PREFIX, inline_markdown};
 use crate::content::{self, Card, Distractor, Evidence, Misconception, OwnTopic, Texts, Topic, note_on};
 
-/// A deck as a topic, for [`crate::content::take_own_topics`].
+/// Converts a deck to a topic, for [`crate::content::take_own_topics`].
 pub fn topic_of(deck: &OwnDeck) -> OwnTopic {
     let mut texts = Texts::default();
     for draft in &deck.cards {
@@ -39,7 +39,7 @@ fn card(id: String, draft: &Draft, beliefs: &mut Vec<Misconception>) -> Card {
     let [prompt, mut answer, why] = [&draft.prompt, &draft.answer, &draft.why].map(|text| inline_markdown::parse(text));
     let kind = match &draft.kind {
         Kind::Recall => content::Kind::Recall,
-        // It was read before; were it not to be read now, there is still the answer to think of.
+        // The number was validated on import. If it no longer parses, fall back to a recall card.
         Kind::Number { unit, tolerance } => {
             numeric(&draft.answer, unit, tolerance).map_or(content::Kind::Recall, content::Kind::Numeric)
         }
@@ -53,13 +53,13 @@ fn card(id: String, draft: &Draft, beliefs: &mut Vec<Misconception>) -> Card {
     Card { id, syllabus: Vec::new(), kind, prompt, answer, why, distractors, evidence }
 }
 
-/// A topic of the site as a deck to start from.
+/// Converts a built-in topic to a deck, as a starting point for the user's own.
 pub fn deck_of(topic: &Topic, texts: &Texts) -> OwnDeck {
     let cards = texts.cards.iter().filter_map(draft_of).collect();
     OwnDeck { id: topic.id.to_owned(), at: 0, title: topic.title.to_owned(), cards }
 }
 
-/// A card as somebody would write it; none for a kind that a file cannot have.
+/// Converts a card to its source form. Returns `None` for numeric templates, which a deck file cannot express.
 fn draft_of(card: &Card) -> Option<Draft> {
     let wrong = |distractor: &Distractor| {
         let note = note_on(distractor);
@@ -71,7 +71,7 @@ fn draft_of(card: &Card) -> Option<Draft> {
     };
     let kind = match &card.kind {
         content::Kind::Recall => Kind::Recall,
-        // What a run shows can be chosen without it, too.
+        // A prediction also works as a multiple-choice card without its run.
         content::Kind::Choice | content::Kind::Predict(_) => Kind::Choice(card.distractors.iter().map(wrong).collect()),
         content::Kind::Order(steps) => Kind::Order(steps.iter().map(|step| inline_markdown::write(step)).collect()),
         content::Kind::Numeric(_) => return None,
@@ -79,7 +79,7 @@ fn draft_of(card: &Card) -> Option<Draft> {
     let lab = card.evidence.as_ref().map(|evidence| (evidence.lab.clone(), evidence.scenario.clone()));
     let [prompt, mut answer, why] = [&card.prompt, &card.answer, &card.why].map(|text| inline_markdown::write(text));
     if matches!(kind, Kind::Order(_)) {
-        answer.clear(); // the order says it
+        answer.clear(); // the steps are the answer
     }
     Some(Draft { id: card.id.clone(), prompt, answer, why, kind, lab })
 }

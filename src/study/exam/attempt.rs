@@ -1,4 +1,4 @@
-//! One student's exam under way, or handed in: the answers, the clock, and the text that keeps them.
+//! One student's exam attempt, in progress or submitted, and its storage format.
 //!
 //! ```text
 //! faultline-exam,1
@@ -10,8 +10,8 @@
 //! handed,1764000900000
 //! ```
 //!
-//! A line that is damaged costs what it says and nothing else, but for the first three: without them there is no exam.
-//! Answers belong to cards, not to places, so that they hold where the questions have changed since.
+//! A corrupt line loses only its own data, except for the first three lines, which are required. Answers are keyed by
+//! card id rather than position, so they survive changes to the question set.
 
 use super::clock::Clock;
 use super::question::{Given, Item};
@@ -19,37 +19,37 @@ use super::question_set::Paper;
 
 const FORMAT: &str = "faultline-exam";
 const VERSION: u32 = 1;
-/// Far above every real one, in bytes.
+/// Maximum size of a stored attempt in bytes, far above any real one.
 const TEXT_MAX: usize = 100_000;
 
-/// An exam that a student sits.
+/// A student's answers and elapsed time in one exam.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Sitting {
-    /// The name of the paper; see [`Paper::name`].
+    /// Fingerprint of the question set; see [`Paper::name`].
     pub paper: String,
-    /// The link's query.
+    /// The exam's query string.
     pub query: String,
     pub clock: Clock,
-    /// Which question is looked at, from 0.
+    /// Index of the current question.
     pub at: usize,
-    /// One for each question, in their order.
+    /// One entry per question, in order.
     pub answers: Vec<Answer>,
-    /// When it was handed in, in milliseconds since 1970.
+    /// Submission time as Unix milliseconds.
     pub handed_in: Option<u64>,
 }
 
-/// What was done with a question.
+/// The student's state for one question.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Answer {
     /// The card's id.
     pub card: String,
     pub given: Option<Given>,
-    /// Whether the student wants to come back to it.
+    /// Whether the student flagged it for review.
     pub is_flagged: bool,
 }
 
 impl Sitting {
-    /// An exam that begins now.
+    /// Starts an attempt at time `now`.
     pub fn begin(paper: &Paper, query: String, now: u64) -> Sitting {
         let answer = |item: &Item| Answer { card: item.card.id.clone(), given: None, is_flagged: false };
         Sitting {
@@ -62,7 +62,7 @@ impl Sitting {
         }
     }
 
-    /// Reads what was kept; none if it is no exam.
+    /// Parses a stored attempt. Returns `None` if the text is not one.
     pub fn parse(text: &str) -> Option<Sitting> {
         let mut lines = text.lines();
         if text.len() > TEXT_MAX || version(lines.next()?) != Some(VERSION) {
@@ -83,12 +83,12 @@ impl Sitting {
         Some(sitting)
     }
 
-    /// The version of a text that a later Faultline wrote.
+    /// Returns the text's format version if it is newer than this build's.
     pub fn later_version(text: &str) -> Option<u32> {
         version(text.lines().next()?).filter(|version| *version > VERSION)
     }
 
-    /// The text to keep.
+    /// Serialises the attempt for storage.
     pub fn to_text(&self) -> String {
         let Clock { began, spent_ms, seen } = self.clock;
         let mut text =
@@ -105,7 +105,7 @@ impl Sitting {
         text
     }
 
-    /// The sitting after a look at the clock: it is handed in when the time is up.
+    /// Advances the clock to `now`, and submits the attempt if time has run out.
     #[must_use]
     pub fn at_time(mut self, now: u64, limit_ms: u64) -> Sitting {
         if self.handed_in.is_none() {
@@ -117,7 +117,7 @@ impl Sitting {
         self
     }
 
-    /// Makes the answers fit the questions, where either may have changed since.
+    /// Aligns the answers with `questions`, dropping any that no longer apply.
     #[must_use]
     pub fn fitted(self, paper: &Paper) -> Sitting {
         let fitted = |item: &Item| {
@@ -130,7 +130,7 @@ impl Sitting {
         Sitting { paper: paper.name.clone(), at, answers, ..self }
     }
 
-    /// How many questions have an answer.
+    /// Counts the answered questions.
     pub fn n_answered(&self) -> usize {
         self.answers.iter().filter(|answer| answer.given.is_some()).count()
     }
@@ -138,7 +138,7 @@ impl Sitting {
 
 const FLAG: &str = "flag";
 
-/// The version that a text's first line says.
+/// Parses the format version from the header line.
 fn version(first: &str) -> Option<u32> {
     first.strip_prefix(FORMAT)?.strip_prefix(',')?.parse().ok()
 }
@@ -170,7 +170,7 @@ mod tests {
         Paper::new(&Blueprint::from_query(query, &known).0)
     }
 
-    /// An answer that the second question allows.
+    /// Returns a valid response to the second question.
     fn an_answer() -> Given {
         match &paper(QUERY).items[1].ask {
             Ask::Choice(_) => Given::Choice(1),
@@ -252,7 +252,7 @@ mod tests {
         assert_eq!((in_time.handed_in, in_time.clock.spent_ms), (None, 100_000));
         let late = in_time.at_time(began + 9_000_000, limit_ms);
         assert_eq!(late.handed_in, Some(began + limit_ms));
-        // What is handed in stays so.
+        // A submitted attempt no longer changes.
         assert_eq!(late.clone().at_time(began + 9_999_999, limit_ms), late);
     }
 

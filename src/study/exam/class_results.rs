@@ -1,67 +1,66 @@
-//! The results of a class: read from the reports that students copy at the end of an exam, and summed up.
+//! Parses the reports that students copy at the end of an exam, and aggregates them by class.
 //!
-//! The texts come from mails and files. So the marks of a quoted mail, lines that it has broken, and whatever stands
-//! around a report do not matter. A run that a report names is taken as settings of one of our labs, never as an
-//! address.
+//! Reports arrive in emails and files, so the parser tolerates quote markers, wrapped lines and surrounding text. A run
+//! named in a report is interpreted only as a lab id and settings, never as a URL.
 
 use crate::content::Evidence;
 use crate::platform::file_import::delimited::{MARK, line};
 
-/// The share of a class, as one of so many, from which on a mistake is worth talking about.
+/// A mistake counts as common if at least one in this many students made it.
 const WORTH_TALKING: usize = 5;
-/// How the line with a student's name begins.
+/// Prefix of the line with the student's name.
 pub const NAME: &str = "Name:";
-/// How the lines of an answer begin.
+/// Prefixes of the lines that describe an answer.
 const ANSWERED: &str = "answered: ";
 const RIGHT: &str = "right: ";
 const BELIEF: &str = "belief: ";
 const RUN: &str = "run: ";
 
-/// What a student handed in.
+/// One student's parsed report.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Handed {
-    /// As the student or the file says; empty if nobody does.
+    /// From the report or its file name. Empty if neither has one.
     pub name: String,
     pub n_right: usize,
-    /// How many questions there were.
+    /// Number of questions.
     pub n: usize,
     pub time: String,
-    /// The short name of the exam, which tells its questions.
+    /// The exam's fingerprint, which identifies its questions.
     exam: String,
     pub answers: Vec<Answered>,
 }
 
-/// A question with its answer.
+/// One question of a report, with the student's answer.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Answered {
     pub question: String,
     pub is_right: bool,
-    /// Empty if there was none.
+    /// The student's answer, or empty.
     pub given: String,
     pub right: String,
-    /// The belief behind a wrong choice, if it has a name.
+    /// The misconception behind a wrong choice, if it has a name.
     pub belief: String,
-    /// The run that shows what is right.
+    /// The run that demonstrates the correct answer.
     pub run: Option<Evidence>,
 }
 
-/// All who sat one exam.
+/// All submissions for one exam.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Class {
     pub exam: String,
     pub handed: Vec<Handed>,
 }
 
-/// What many got wrong in the same way.
+/// A wrong answer that `n` students gave.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Mistake {
     pub n: usize,
-    /// The first answer of that kind.
+    /// The first occurrence.
     pub answer: Answered,
 }
 
-/// Reads texts, each with the name of its file, which may be empty. Gives the classes, the largest first, and what
-/// could not be counted.
+/// Parses (file name, text) pairs; the name may be empty. Returns the results per exam, largest class first, and notes
+/// on reports that were not counted.
 pub fn read(texts: &[(String, String)]) -> (Vec<Class>, Vec<String>) {
     let (mut classes, mut notes) = (Vec::<Class>::new(), Vec::new());
     for (file, text) in texts {
@@ -102,10 +101,10 @@ pub fn read(texts: &[(String, String)]) -> (Vec<Class>, Vec<String>) {
     (classes, notes)
 }
 
-/// The reports in a text.
+/// Extracts all reports from a text.
 fn reports(text: &str) -> Vec<Handed> {
     let mut reports: Vec<Handed> = Vec::new();
-    // A name may stand before the report.
+    // The name line may precede its report.
     let mut name = String::new();
     for line in joined(text) {
         if let Some(found) = line.strip_prefix(NAME) {
@@ -122,7 +121,7 @@ fn reports(text: &str) -> Vec<Handed> {
     reports
 }
 
-/// The lines of a text without the marks of a quoted mail. What a mail program has broken is put together again.
+/// Splits a text into lines, stripping email quote markers and rejoining wrapped lines.
 fn joined(text: &str) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for line in text.lines() {
@@ -139,23 +138,23 @@ fn joined(text: &str) -> Vec<String> {
     lines
 }
 
-/// Whether a line begins something of its own.
+/// Returns whether a line starts a new item rather than continuing the previous one.
 fn is_start(line: &str) -> bool {
     line.is_empty() || line.starts_with(NAME) || head(line).is_some() || is_of_answer(line)
 }
 
-/// Whether a line begins a question or a part of its answer.
+/// Returns whether a line starts a question or one of its answer fields.
 fn is_of_answer(line: &str) -> bool {
     [ANSWERED, RIGHT, BELIEF, RUN].iter().any(|start| line.starts_with(start.trim_end())) || question(line).is_some()
 }
 
-/// The text of a line that begins with a number.
+/// Returns the text after a leading question number.
 fn question(line: &str) -> Option<&str> {
     let (number, text) = line.split_once(". ")?;
     (!number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit())).then_some(text)
 }
 
-/// The first line of a report.
+/// Parses the first line of a report.
 fn head(line: &str) -> Option<Handed> {
     let (score, time) = line.strip_prefix("Faultline: ")?.split_once(" right in ")?;
     let (n_right, n) = score.split_once(" of ")?;
@@ -187,13 +186,13 @@ fn take(report: &mut Handed, line: &str) {
 }
 
 impl Class {
-    /// Right answers a student on average, in tenths.
+    /// Returns the mean number of correct answers per student, in tenths.
     pub fn average(&self) -> usize {
         let sum: usize = self.handed.iter().map(|handed| handed.n_right).sum();
         (10 * sum + self.handed.len() / 2) / self.handed.len().max(1)
     }
 
-    /// Each question with how many got it right.
+    /// Returns each question with its number of correct answers.
     pub fn questions(&self) -> Vec<(&str, usize)> {
         let first = self.handed.first().map_or(&[][..], |handed| &handed.answers);
         let n_right = |at: usize| {
@@ -202,7 +201,7 @@ impl Class {
         first.iter().enumerate().map(|(at, answer)| (answer.question.as_str(), n_right(at))).collect()
     }
 
-    /// What at least a fifth of the class got wrong in the same way, the most common first.
+    /// Returns the wrong answers shared by at least a fifth of the class (and two students), most common first.
     pub fn mistakes(&self) -> Vec<Mistake> {
         let mut found: Vec<Mistake> = Vec::new();
         let wrong = self.handed.iter().flat_map(|handed| &handed.answers).filter(|answer| !answer.is_right);
@@ -221,7 +220,7 @@ impl Class {
         found
     }
 
-    /// A table for spreadsheets: a line a student, with 1 for a right answer, 0 for a wrong one and nothing for none.
+    /// Exports one CSV row per student, with 1 for a correct answer, 0 for a wrong one and an empty cell for none.
     pub fn csv(&self) -> String {
         let n = self.questions().len();
         let head = ["Name", "Right", "Questions", "Time"].map(str::to_owned).into_iter();
@@ -244,7 +243,7 @@ impl Class {
 mod tests {
     use super::*;
 
-    /// The report of a student who gave these answers; `None` for none, and `Some(0)` for the right one.
+    /// Builds a report from choice indices: `Some(0)` is correct and `None` is unanswered.
     fn report(name: &str, given: [Option<usize>; 2]) -> String {
         const QUESTIONS: [(&str, [&str; 3], [&str; 3]); 2] = [
             (

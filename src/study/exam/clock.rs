@@ -1,40 +1,39 @@
-//! How much of an exam's time is used, by clocks that can be wrong.
+//! An exam timer that tolerates changes to the wall clock.
 //!
-//! The clock on the wall may be set while an exam goes on. What counts is the sum of the steps between two looks at it:
-//! a step forward counts, as it does when the page was closed meanwhile, and a step back counts as nothing. So setting
-//! the clock back never gives more than the limit, but for the moment between two looks.
+//! Elapsed time is the sum of the intervals between ticks. A forward jump counts in full, as it must when the page was
+//! closed, and a backward jump counts as zero. So setting the clock back gains at most one tick interval.
 
-/// The time that is used.
+/// Elapsed time of an exam.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Clock {
-    /// When the exam began, in milliseconds since 1970.
+    /// Start time as Unix milliseconds.
     pub began: u64,
-    /// The time used up to the last look, in milliseconds.
+    /// Milliseconds elapsed up to the last tick.
     pub spent_ms: u64,
-    /// When the clock was last looked at, in milliseconds since 1970.
+    /// Time of the last tick as Unix milliseconds.
     pub seen: u64,
 }
 
 impl Clock {
-    /// A clock that begins now.
+    /// Starts a clock at `now`.
     pub fn begin(now: u64) -> Clock {
         Clock { began: now, spent_ms: 0, seen: now }
     }
 
-    /// The clock after a look at the time.
+    /// Advances the clock to the wall-clock time `now`.
     #[must_use]
     pub fn at(self, now: u64) -> Clock {
         let step_ms = now.saturating_sub(self.seen);
         Clock { spent_ms: self.spent_ms.saturating_add(step_ms), seen: now, ..self }
     }
 
-    /// When a limit was or will be reached, by the clock as it was last seen.
+    /// Returns the wall-clock time at which the limit was or will be reached, as of the last tick.
     pub fn ends(self, limit_ms: u64) -> u64 {
         let over_ms = self.spent_ms.saturating_sub(limit_ms);
         self.seen.saturating_add(self.left_ms(limit_ms)).saturating_sub(over_ms)
     }
 
-    /// What is left of a limit, in milliseconds.
+    /// Returns the milliseconds left until the limit.
     pub fn left_ms(self, limit_ms: u64) -> u64 {
         limit_ms.saturating_sub(self.spent_ms)
     }
@@ -45,7 +44,7 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    /// What was used after looks at such times, of an exam that began at 1000.
+    /// Asserts the elapsed time after `ticks`, for an exam that started at 1000.
     fn check(looks: &[u64], spent_ms: u64) {
         let clock = looks.iter().fold(Clock::begin(1_000), |clock, now| clock.at(*now));
         assert_eq!((clock.spent_ms, clock.began), (spent_ms, 1_000), "{looks:?}");
@@ -62,7 +61,7 @@ mod tests {
     fn a_clock_that_is_set_back_gives_no_time_back() {
         check(&[2_000, 500], 1_000);
         check(&[2_000, 500, 800], 1_300);
-        // Back, and on to where it was: nothing is counted twice that the student did not have.
+        // Set back, then advanced to its earlier value: both intervals really passed.
         check(&[2_000, 1_000, 2_000], 2_000);
     }
 
@@ -77,12 +76,12 @@ mod tests {
     fn the_end_is_known_before_and_after() {
         let ends = |looks: &[u64]| looks.iter().fold(Clock::begin(1_000), |clock, now| clock.at(*now)).ends(60_000);
         assert_eq!((ends(&[]), ends(&[31_000]), ends(&[500_000])), (61_000, 61_000, 61_000));
-        // Set back by half a minute after half a minute.
+        // Set back by 30 s after 30 s.
         assert_eq!(ends(&[31_000, 1_000]), 31_000);
     }
 
     proptest! {
-        /// Between looks, true time passes and the clock may be set; the first of each pair is what passes.
+        /// Each step is the real time that passes and an optional change to the wall clock.
         #[test]
         fn whatever_is_done_to_the_clock_time_passes(
             steps in prop::collection::vec((0_u64..10_000, prop::option::of(0_u64..1_000_000)), 0..40),

@@ -1,4 +1,4 @@
-//! The blueprint of an exam, which is what its link says: how many questions, of which topics, in what time.
+//! An exam's configuration and its query string: seed, number of questions, time limit and topics.
 //!
 //! ```text
 //! exam/?seed=7&n=20&minutes=15&topics=cap,quorums
@@ -9,26 +9,26 @@ use crate::content::{self, Card, Kind, Topic};
 use crate::platform::query::{self, Fields, Note, shortened};
 use crate::platform::query_values::{Choices, choice_word, parse_count, parse_seed, take_choice};
 
-/// Which of the cards can be asked.
+/// Filter on the kind of card that an exam asks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Kinds {
     All,
-    /// Those that ask what a run will come to.
+    /// Only cards that ask for the outcome of a run.
     Predictions,
 }
 
 const KINDS: Choices<Kinds> = &[("all", Kinds::All), ("predict", Kinds::Predictions)];
 
-/// What decides an exam, beside the cards.
+/// Everything that determines an exam, apart from the cards themselves.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Blueprint {
     pub seed: u64,
-    /// How many questions it has, from 1 to [`Blueprint::N_MAX`]; fewer if the topics have fewer.
+    /// Number of questions, from 1 to [`ExamConfig::N_MAX`]. The exam is shorter if the topics have too few.
     pub n: u8,
-    /// How long it may take, from 1 to [`Blueprint::MINUTES_MAX`].
+    /// Time limit, from 1 to [`ExamConfig::MINUTES_MAX`].
     pub minutes: u8,
-    /// Whose cards are asked. Where the link names none, all of the site, and no deck of the reader's own: everybody
-    /// with the link has the same exam.
+    /// The topics to sample from. The default is all built-in topics and no user decks, so that everyone with the URL
+    /// gets the same exam.
     pub topics: Vec<&'static Topic>,
     pub kinds: Kinds,
 }
@@ -38,7 +38,7 @@ impl Blueprint {
     pub const MINUTES_MAX: u8 = 240;
     const KEYS: [&str; 5] = ["seed", "n", "minutes", "topics", "kinds"];
 
-    /// Reads a link; `known` are the topics that it can name.
+    /// Parses a query, which may refer to any of `all_topics`.
     pub fn from_query(query: &str, known: &[&'static Topic]) -> (Blueprint, Vec<Note>) {
         let mut fields = Fields::parse(query);
         let default = Blueprint::default();
@@ -52,7 +52,8 @@ impl Blueprint {
         (blueprint, fields.finish(&Blueprint::KEYS))
     }
 
-    /// The link's query. All is in it but the topics where they are all: what is usual may change, and an exam may not.
+    /// Serialises the config. Seed, size and time are written even if they equal the defaults, because defaults may
+    /// change and a shared exam must not.
     pub fn to_query(&self) -> String {
         let numbers = [self.seed, self.n.into(), self.minutes.into()].map(|number| number.to_string());
         let mut pairs: Vec<(&str, String)> = Blueprint::KEYS.into_iter().zip(numbers).collect();
@@ -63,24 +64,24 @@ impl Blueprint {
         query::write(&pairs)
     }
 
-    /// Whether a link says which exam it is. One that does not leads to another exam each time.
+    /// Returns whether a query identifies one exam. Without a seed, each visit gets a different one.
     pub fn is_named_by(query: &str) -> bool {
         Fields::parse(query).take_text("seed").is_some()
     }
 
-    /// The query of an exam of the same kind with other questions: all but the seed.
+    /// Returns the query without the seed, for a similar exam with different questions.
     pub fn to_open_query(&self) -> String {
         let query = self.to_query();
         query.split_once('&').map_or_else(String::new, |(_, rest)| rest.to_owned())
     }
 
-    /// Whether a card can be asked.
+    /// Returns whether a card passes the filter and can be graded automatically.
     pub fn asks(&self, card: &'static Card) -> bool {
         let is_wanted = self.kinds == Kinds::All || matches!(card.kind, Kind::Predict(_));
         is_wanted && Ask::of(card, self.seed).is_some()
     }
 
-    /// The limit of time.
+    /// Returns the time limit in milliseconds.
     pub fn limit_ms(&self) -> u64 {
         u64::from(self.minutes) * 60_000
     }
@@ -92,7 +93,7 @@ impl Default for Blueprint {
     }
 }
 
-/// The topics that a link names, in the order of those that are known; `default` where it names none.
+/// Consumes the `topics` parameter and returns the topics in the order of `all_topics`, or `default` if it is absent.
 pub fn take_topics(fields: &mut Fields, known: &[&'static Topic], default: &[&'static Topic]) -> Vec<&'static Topic> {
     let Some(text) = fields.take_text("topics") else { return default.to_vec() };
     let ids: Vec<&str> = text.split(',').filter(|id| !id.is_empty()).collect();
@@ -102,7 +103,7 @@ pub fn take_topics(fields: &mut Fields, known: &[&'static Topic], default: &[&'s
     known.iter().copied().filter(|topic| ids.contains(&topic.id)).collect()
 }
 
-/// How a link names topics; not at all where they are all of the site.
+/// Returns the `topics` parameter, or `None` if `topics` is exactly the built-in set.
 pub fn topics_pair(topics: &[&'static Topic]) -> Option<(&'static str, String)> {
     let ids: Vec<&str> = topics.iter().map(|topic| topic.id).collect();
     (!content::open_topics().map(|topic| topic.id).eq(ids.iter().copied())).then(|| ("topics", ids.join(",")))

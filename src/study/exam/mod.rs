@@ -1,15 +1,15 @@
-//! Exams: the same questions for everybody with the link, a limit of time, and a report at the end.
+//! Timed exams: everyone with the same URL gets the same questions, and a report at the end.
 //!
 //! ```text
-//! link ──▶ Blueprint ──pick──▶ Paper ──▶ Sitting (answers, clock) ──hand in──▶ Report
+//! URL ──▶ ExamConfig ──sample──▶ QuestionSet ──▶ Attempt (answers, clock) ──submit──▶ Report
 //! ```
 //!
-//! What is asked follows from the link and the cards alone, never from what a student has seen: the seed decides which
-//! cards, their order and that of their choices. Only cards with a definite mark are asked. The sitting, what has been
-//! answered and how much time was used, is one text in the browser's storage, so that closing the page loses nothing.
+//! The questions depend only on the URL and the cards, never on a student's history. The seed determines which cards are
+//! asked, their order and the order of their choices. Only cards that can be graded automatically are used. The attempt is
+//! stored as one text in localStorage, so closing the page loses nothing.
 //!
-//! Left out: anything against cheating. All of it runs in the student's own browser; the report's short name of the
-//! exam tells an honest teacher which questions were asked, and no more.
+//! There is no protection against cheating, because everything runs in the student's browser. The exam fingerprint in a
+//! report tells the teacher which questions were asked, and nothing more.
 
 mod attempt;
 pub mod class_results;

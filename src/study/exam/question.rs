@@ -1,4 +1,4 @@
-//! One question of an exam: how it is asked, what can be answered, and how that is marked.
+//! An exam question: its presentation, the student's response and automatic grading.
 
 use faultline_model::prng;
 use rand::seq::SliceRandom;
@@ -7,7 +7,7 @@ use crate::content::{Card, Distractor, Evidence, Inline, Kind, Topic, plain};
 use crate::study::practice::{Asked, Verdict};
 use crate::study::progress::How;
 
-/// One question.
+/// A card as it is asked in one exam.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Item {
     pub topic: &'static Topic,
@@ -15,40 +15,40 @@ pub struct Item {
     pub ask: Ask,
 }
 
-/// How a card is asked, with what the seed decides.
+/// The type of a question, with the parts that depend on the seed.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Ask {
-    /// The answers in the order in which they are shown, by their places in the card: 0 is the right one.
+    /// Choice indices in display order. Index 0 is the correct answer.
     Choice(Vec<usize>),
-    /// The steps as they stand at first, which is not in order, by their places in the card.
+    /// Step indices in their initial order, which is never the correct one.
     Order(Vec<usize>),
-    /// A number, with what was drawn for it.
+    /// A numeric question with its generated values.
     Number(Asked),
 }
 
-/// What a student answered.
+/// A student's response to a question.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Given {
-    /// A choice, by its place in the card.
+    /// The index of the chosen option in the card.
     Choice(usize),
-    /// The steps from the first, by their places in the card.
+    /// Step indices in the student's order.
     Order(Vec<usize>),
-    /// What was typed, on one line.
+    /// The typed text, on one line.
     Text(String),
 }
 
-/// What came of an answer.
+/// The result of grading one response.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Mark {
     pub is_right: bool,
-    /// What was answered, if anything was.
+    /// The student's answer, or `None` if unanswered.
     pub given: Option<Said>,
     pub right: Said,
-    /// The wrong choice, if it was one.
+    /// The distractor that was chosen, if any.
     pub wrong: Option<&'static Distractor>,
 }
 
-/// An answer, as it is shown.
+/// An answer in displayable form.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Said {
     Text(&'static [Inline]),
@@ -57,7 +57,7 @@ pub enum Said {
 }
 
 impl Ask {
-    /// How a card is asked under a seed; none for a card that only its student can mark.
+    /// Instantiates a card with `seed`. Returns `None` for a card that cannot be graded automatically.
     pub fn of(card: &'static Card, seed: u64) -> Option<Ask> {
         let mut stream = prng::stream(seed, "exam-choices", &card.id);
         let mut shuffled = |n: usize| {
@@ -79,7 +79,7 @@ impl Ask {
         }
     }
 
-    /// Its kind in a word, as messages name it.
+    /// Returns the kind's name in messages to the host page.
     pub fn word(&self) -> &'static str {
         match self {
             Ask::Choice(_) => "choice",
@@ -88,7 +88,7 @@ impl Ask {
         }
     }
 
-    /// How an answer to it is kept among the reviews.
+    /// Returns the answer mode recorded in the review log.
     pub fn how(&self) -> How {
         match self {
             Ask::Choice(_) => How::Choice,
@@ -99,7 +99,7 @@ impl Ask {
 }
 
 impl Item {
-    /// What is shown to choose from or to put in order, as it stands at first.
+    /// Returns the choices or steps in their initial display order.
     pub fn offered(&self) -> Vec<Said> {
         match &self.ask {
             Ask::Choice(order) => order.iter().map(|at| self.choice(*at)).collect(),
@@ -108,7 +108,7 @@ impl Item {
         }
     }
 
-    /// A text of the card, with the numbers that were drawn.
+    /// Substitutes the generated values into one of the card's texts.
     pub fn text(&self, text: &[Inline]) -> Vec<Inline> {
         match &self.ask {
             Ask::Number(asked) => asked.text(text),
@@ -116,7 +116,7 @@ impl Item {
         }
     }
 
-    /// The run that shows the answer, with the numbers that were drawn.
+    /// Returns the run that demonstrates the answer, with the generated values substituted.
     pub fn evidence(&self) -> Option<Evidence> {
         let evidence = self.card.evidence.as_ref()?;
         Some(match &self.ask {
@@ -125,7 +125,7 @@ impl Item {
         })
     }
 
-    /// Whether an answer can be one to this question: it may come from a damaged text.
+    /// Returns whether a response fits this question. One loaded from corrupt storage may not.
     pub fn allows(&self, given: &Given) -> bool {
         match (&self.ask, given) {
             (Ask::Choice(order), Given::Choice(at)) => *at < order.len(),
@@ -137,7 +137,7 @@ impl Item {
         }
     }
 
-    /// Marks an answer, or that there was none, which is not right.
+    /// Grades a response. A missing or invalid one is wrong.
     pub fn mark(&self, given: Option<&Given>) -> Mark {
         match (&self.ask, given.filter(|given| self.allows(given))) {
             (Ask::Number(asked), given) => {
@@ -168,7 +168,7 @@ impl Item {
         }
     }
 
-    /// A step of an order, by its place in the card.
+    /// Returns the step at index `at` in an ordering card.
     pub fn step(&self, at: usize) -> &'static [Inline] {
         match &self.card.kind {
             Kind::Order(steps) => steps.get(at).map_or(&[], Vec::as_slice),
@@ -185,7 +185,7 @@ impl Item {
 }
 
 impl Said {
-    /// Without its form.
+    /// Returns the answer as plain text.
     pub fn plain(&self) -> String {
         match self {
             Said::Text(text) => plain(text),
@@ -195,11 +195,11 @@ impl Said {
     }
 }
 
-/// No number takes more letters.
+/// Maximum length of a typed number, in characters.
 const TYPED_MAX: usize = 100;
 
 impl Given {
-    /// Reads an answer as it is kept.
+    /// Parses the stored form of a response.
     pub fn parse(text: &str) -> Option<Given> {
         let (kind, value) = text.split_once(' ')?;
         match kind {
@@ -210,7 +210,8 @@ impl Given {
         }
     }
 
-    /// What was typed so far, if that is anything. A space at its end stays: more may follow.
+    /// Creates a response from input in progress, or `None` if it is blank. Trailing spaces are kept, because the
+    /// student may still be typing.
     pub fn typed(text: &str) -> Option<Given> {
         let text: String = text.trim_start().chars().filter(|letter| !letter.is_control()).take(TYPED_MAX).collect();
         (!text.is_empty()).then_some(Given::Text(text))
@@ -224,7 +225,7 @@ impl Given {
         if let Given::Order(order) = self { Some(order) } else { None }
     }
 
-    /// What was typed.
+    /// Returns the typed text of a numeric response.
     pub fn text(&self) -> Option<&str> {
         if let Given::Text(text) = self { Some(text) } else { None }
     }

@@ -1,4 +1,4 @@
-//! The questions of one exam, as its blueprint and the cards decide them.
+//! Builds an exam's questions deterministically from its config and the cards.
 
 use faultline_model::prng::{self, Fnv1a};
 
@@ -7,17 +7,17 @@ use super::question::{Ask, Item};
 use super::sampling::{Pool, pick};
 use crate::content::{Pack, Topic, plain};
 
-/// The questions.
+/// The questions of one exam.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Paper {
-    /// In the order in which they are asked.
+    /// The questions in the order they are asked.
     pub items: Vec<Item>,
-    /// A short name that any change of a question, of its choices, of their order or of the time changes, too.
+    /// Short hash of the questions, their choices, their order and the time limit.
     pub name: String,
 }
 
 impl Paper {
-    /// The exam that a blueprint asks for, of those cards whose texts are there.
+    /// Samples the questions for `config` from the cards that have loaded.
     pub fn new(blueprint: &Blueprint) -> Paper {
         let cards = |topic: &'static Topic| Pack::Cards(topic).texts().map_or(&[][..], |texts| &texts.cards);
         let askable = |topic: &'static Topic| cards(topic).iter().filter(|card| blueprint.asks(card));
@@ -37,14 +37,14 @@ impl Paper {
         Paper { items, name }
     }
 
-    /// How many cards an exam could ask, of those whose texts are there.
+    /// Counts the loaded cards that the exam could ask.
     pub fn n_askable(blueprint: &Blueprint) -> usize {
         let texts = blueprint.topics.iter().filter_map(|topic| Pack::Cards(topic).texts());
         texts.flat_map(|texts| &texts.cards).filter(|card| blueprint.asks(card)).count()
     }
 }
 
-/// See [`Paper::name`].
+/// Computes [`QuestionSet::fingerprint`].
 fn name(items: &[Item], minutes: u8) -> String {
     let mut hash = Fnv1a::default();
     let mut take = |text: &str| {

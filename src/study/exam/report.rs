@@ -1,4 +1,4 @@
-//! What came of an exam: the score, by topic, the time, and each answer beside the right one.
+//! Grades an exam attempt: total and per-topic score, time taken, and each answer with the correct one.
 
 use super::attempt::Sitting;
 use super::config::Blueprint;
@@ -7,34 +7,34 @@ use super::question_set::Paper;
 use crate::content::{Distractor, Topic, note_on, plain};
 use crate::study::progress::{Rating, Review};
 
-/// The marks of a sitting.
+/// A graded attempt.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Report<'a> {
     blueprint: &'a Blueprint,
     paper: &'a Paper,
     sitting: &'a Sitting,
-    /// One for each question, in their order.
+    /// One grade per question, in order.
     pub marks: Vec<Mark>,
 }
 
 impl<'a> Report<'a> {
-    /// Marks a sitting, whose answers fit the paper.
+    /// Grades an attempt, which must be aligned with `questions`.
     pub fn new(blueprint: &'a Blueprint, paper: &'a Paper, sitting: &'a Sitting) -> Report<'a> {
         let marks = paper.items.iter().zip(&sitting.answers).map(|(item, answer)| item.mark(answer.given.as_ref()));
         Report { blueprint, paper, sitting, marks: marks.collect() }
     }
 
-    /// Right answers, of all questions.
+    /// Returns (correct answers, questions).
     pub fn score(&self) -> (usize, usize) {
         (self.marks.iter().filter(|mark| mark.is_right).count(), self.marks.len())
     }
 
-    /// The questions with their marks.
+    /// Iterates over the questions with their grades.
     pub fn items(&self) -> impl Iterator<Item = (&'a Item, &Mark)> {
         self.paper.items.iter().zip(&self.marks)
     }
 
-    /// Right answers, of all questions of each topic that was asked, in teaching order.
+    /// Returns (topic, correct answers, questions) for each topic that was asked, in teaching order.
     pub fn by_topic(&self) -> Vec<(&'static Topic, usize, usize)> {
         let of = |topic: &'static Topic| {
             let marks = self.items().filter(|(item, _)| item.topic == topic).map(|(_, mark)| mark.is_right);
@@ -44,19 +44,19 @@ impl<'a> Report<'a> {
         self.blueprint.topics.iter().map(|topic| of(topic)).filter(|(_, _, n)| *n > 0).collect()
     }
 
-    /// The time used, as it is said.
+    /// Formats the time taken.
     pub fn time(&self) -> String {
         of_time(self.sitting.clock.spent_ms.min(self.blueprint.limit_ms()))
     }
 
-    /// Which exam it was, in a line.
+    /// Describes the exam in one line: fingerprint, seed, size and time limit.
     pub fn conditions(&self) -> String {
         let Blueprint { seed, minutes, .. } = self.blueprint;
         format!("Exam {}, seed {seed}, {} questions, {minutes} min", self.paper.name, self.marks.len())
     }
 
-    /// The reviews that the answers are; questions without an answer were perhaps not read. The same sitting gives the
-    /// same reviews, so that keeping them twice changes nothing.
+    /// Converts the answers to reviews. Unanswered questions are skipped, since they may not have been read. The result
+    /// is deterministic, so recording it twice has no effect.
     pub fn reviews(&self, zone_min: i16) -> Vec<Review> {
         let Some(handed_in) = self.sitting.handed_in else { return Vec::new() };
         let review = |(item, mark): (&Item, &Mark)| {
@@ -74,7 +74,7 @@ impl<'a> Report<'a> {
         self.items().filter_map(review).collect()
     }
 
-    /// The whole report as text, to be sent to a teacher. `address` is the exam's own.
+    /// Formats the report as plain text for a teacher. `url` is the exam's URL.
     pub fn text(&self, address: &str) -> String {
         let (n_right, n) = self.score();
         let mut text = format!("Faultline: {n_right} of {n} right in {}\n", self.time());
@@ -102,7 +102,7 @@ impl<'a> Report<'a> {
     }
 }
 
-/// A length of time as it is said: `12 min 5 s`.
+/// Formats a duration, such as `12 min 5 s`.
 pub fn of_time(ms: u64) -> String {
     match (ms / 60_000, ms / 1_000 % 60) {
         (0, s) => format!("{s} s"),
@@ -118,7 +118,7 @@ mod tests {
     use crate::study::exam::{Ask, Given};
     use crate::study::progress::Progress;
 
-    /// An exam of six questions: the first two answered rightly, the third wrongly, the others not at all.
+    /// Runs `check` on a six-question exam with two correct answers, one wrong and three unanswered.
     fn with_report(check: impl Fn(&Report)) {
         let known: Vec<&'static Topic> = content::open_topics().collect();
         let (blueprint, _) = Blueprint::from_query("seed=7&n=6&minutes=10&topics=cap,quorums", &known);

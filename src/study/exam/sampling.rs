@@ -1,22 +1,21 @@
-//! Which cards an exam asks: as many of each topic as can be, drawn by the seed.
+//! Seeded stratified sampling of an exam's cards, balanced across topics.
 
 use faultline_model::prng;
 use rand::seq::SliceRandom;
 
-/// The cards of a topic that can be asked.
+/// The eligible cards of one topic.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Pool<'a> {
     /// The topic's id.
     pub topic: &'a str,
-    /// The cards' ids, in the order of the topic.
+    /// The cards' ids, in teaching order.
     pub cards: Vec<&'a str>,
 }
 
-/// The ids of `n` cards, or of all if there are fewer, in the order in which they are asked.
+/// Samples up to `n` card ids, in the order they are asked.
 ///
-/// Topics take turns, in an order drawn by the seed, until there are enough, so that two topics differ by one card
-/// unless one runs out. Each topic's cards are drawn from a stream of its own: a card more in one topic changes no
-/// other's.
+/// Topics contribute round-robin in a seeded order, so their counts differ by at most one unless a topic runs out. Each
+/// topic is shuffled with its own RNG stream, so adding a card to one topic does not affect the others.
 pub fn pick<'a>(seed: u64, n: usize, pools: &[Pool<'a>]) -> Vec<&'a str> {
     let mut drawn: Vec<std::vec::IntoIter<&str>> = pools.iter().map(|pool| drawn(seed, pool).into_iter()).collect();
     drawn.shuffle(&mut prng::stream(seed, "exam-topics", ""));
@@ -62,7 +61,7 @@ mod tests {
 
     #[test]
     fn a_seed_asks_the_same_of_everybody_for_ever() {
-        // Links of classes hold: these two lines may not change.
+        // Shared exam URLs depend on these results, so they must never change.
         expect!["b3 b2 a5 c1 a1"].assert_eq(&pick(7, 5, &pools()).join(" "));
         expect!["a5 a6 b1 b3 c1"].assert_eq(&pick(8, 5, &pools()).join(" "));
     }

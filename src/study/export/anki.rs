@@ -1,4 +1,5 @@
-//! Anki's text file (Anki manual, *Text files*): a head that says what the columns are, then a line a note.
+//! Exports Anki's text format (Anki manual, *Text files*): header lines that describe the columns, then one note per
+//! line.
 //!
 //! ```text
 //! #separator:tab
@@ -8,8 +9,8 @@
 //! faultline-nines-week ⇥ Faultline::Reliability ⇥ <p>How much …</p> ⇥ <p>10 min 4.8 s</p> ⇥ faultline reliability
 //! ```
 //!
-//! The first column is the note's own id: where Anki has it already, the import updates that note and keeps its
-//! schedule. The note type is *Basic*, which every collection has, if under another name in other languages.
+//! The first column is the note's GUID. If Anki already has that note, importing updates it and keeps its schedule. The
+//! note type is *Basic*, which every collection has, though under another name in other languages.
 
 use super::{COLLECTION, Choice, Export, choices, html, steps};
 use crate::content::{Card, Inline, Topic};
@@ -38,7 +39,7 @@ fn note(export: &Export, topic: &'static Topic, card: &'static Card) -> String {
     columns.map(|column| cell(&column)).join("\t") + "\n"
 }
 
-/// Whether a choice is right, or what is wrong with it.
+/// Marks a choice as correct, or gives its feedback.
 fn said_of(export: &Export, choice: &Choice) -> String {
     match choice.fault(&export.root) {
         _ if choice.is_right => "✓".to_owned(),

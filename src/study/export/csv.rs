@@ -1,12 +1,12 @@
-//! Comma-separated values (RFC 4180): a line of names, then a line a card, in plain words without their form.
+//! Exports CSV (RFC 4180): a header row, then one row per card, in plain text.
 //!
-//! Any spreadsheet opens it, and so does the page for own decks. Links and emphasis are left out.
+//! Any spreadsheet can open it, and it can be imported as a user deck. Links and emphasis are dropped.
 
 use super::{Export, choices};
 use crate::content::{Card, Inline, Kind, Topic, plain};
 use crate::platform::file_import::delimited::{MARK, line};
 
-/// The names of the columns; wrong choices and what is wrong with them follow in pairs, and then steps in their order.
+/// The fixed columns. Pairs of distractor and feedback follow, then the steps in their correct order.
 pub const COLUMNS: [&str; 5] = ["id", "topic", "question", "answer", "why"];
 
 pub fn write(export: &Export) -> String {
@@ -31,7 +31,7 @@ fn row(topic: &'static Topic, card: &'static Card, n_wrong: usize) -> Vec<String
     row
 }
 
-/// The steps of a card in their right order; none for others.
+/// Returns an ordering card's steps in their correct order. Empty for other cards.
 fn steps(card: &Card) -> &[Vec<Inline>] {
     if let Kind::Order(steps) = &card.kind { steps } else { &[] }
 }

@@ -1,4 +1,4 @@
-//! GIFT (Moodle documentation, *GIFT format*): questions as text, with feedback for each choice.
+//! Exports GIFT (Moodle documentation, *GIFT format*), a text format with feedback for each choice.
 //!
 //! ```text
 //! ::nines-week::[html]<p>How much …</p> {
@@ -8,9 +8,9 @@
 //! }
 //! ```
 //!
-//! A number is asked with its tolerance (`#43.8:0.4`), and of an order each step is matched with its place. An arrow in
-//! a step is safe, since HTML writes it `-&gt;`. A card
-//! that has nothing to mark becomes an essay, with the answer as the feedback that everybody sees afterwards.
+//! A numeric card includes its tolerance (`#43.8:0.4`), and an ordering card matches each step to its position. An
+//! arrow inside a step is safe, because it is HTML-escaped as `-&gt;`. A recall card becomes an essay question, with
+//! the answer as its general feedback.
 
 use super::{COLLECTION, Choice, Export, choices, html, number, steps};
 use crate::content::{Card, Inline};
@@ -60,7 +60,7 @@ fn answer(export: &Export, choice: &Choice) -> String {
     }
 }
 
-/// What has a meaning of its own in GIFT is escaped.
+/// Escapes GIFT's special characters.
 fn escaped(html: &str) -> String {
     let mut text = String::new();
     for letter in html.chars() {

@@ -1,18 +1,19 @@
-//! Running text as HTML on its own, for programs that show it outside of this site.
+//! Renders inline content as standalone HTML, for display in other tools.
 
 use std::fmt::Write;
 
 use crate::content::{Inline, Target};
 use crate::platform::query;
 
-/// A text as HTML, with links to the site at `root`. Terms are plain words: their definitions do not travel along.
+/// Renders inline content, with internal links made absolute under `root`. Glossary terms become plain text, because
+/// their definitions are not exported.
 pub fn html(text: &[Inline], root: &str) -> String {
     let mut html = String::new();
     text.iter().for_each(|part| push(&mut html, part, root));
     html
 }
 
-/// A text as it stands in HTML, also within quotes.
+/// Escapes text for HTML content or a double-quoted attribute.
 pub fn escaped(text: &str) -> String {
     let mut html = String::new();
     for letter in text.chars() {

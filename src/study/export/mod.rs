@@ -1,15 +1,16 @@
-//! Cards for other programs: a selection as a file that Anki, Moodle or a spreadsheet reads, or as a sheet to print.
+//! Exports a selection of cards for Anki, Moodle (XML or GIFT) or a spreadsheet.
 //!
-//! What a file says is made of the same texts as the page: question, answer, why; and for a card with choices each
-//! wrong one with the belief behind it and what is wrong with it. Choices stand in the order of the page. Every card
-//! keeps its id, so that a second import updates what the first one made.
+//! An export has the same texts as the site: question, answer and explanation, and for each distractor its
+//! misconception and why it is wrong. Choices are in the site's order. Every card keeps its id, so a second import can
+//! update the first.
 //!
-//! Links lead to the site that the file was made on, so that a card in Anki still opens the run that proves it.
+//! Links point to the site that made the export, so a card in Anki still opens its run.
 //!
-//! Other programs draw no numbers: a numeric card is asked with those of one seed. Steps to put in order are a question
-//! that matches each with its place. A run to predict is a question with choices, and the link to the run.
+//! Numeric templates are instantiated with one fixed seed, because the other tools cannot generate values. An ordering
+//! card becomes a matching question from step to position. A prediction becomes a multiple-choice question with a link
+//! to the run.
 //!
-//! Left out: pictures, and what a student has answered.
+//! Images and the student's review history are not exported.
 
 mod anki;
 mod csv;
@@ -26,35 +27,35 @@ use crate::study::shuffle::shuffled;
 /// Cards to be exported.
 #[derive(Debug, Clone)]
 pub struct Export {
-    /// In the order of the file, each with its topic.
+    /// The cards in output order, each with its topic.
     pub cards: Vec<(&'static Topic, &'static Card)>,
-    /// The address of the site's root, ending in a slash.
+    /// Absolute URL of the site root, with a trailing slash.
     pub root: String,
 }
 
-/// What cards can be written as.
+/// An export file format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Format {
-    /// Anki's text file, with notes of its own type *Basic*.
+    /// Anki's text import format, with the built-in note type *Basic*.
     Anki,
-    /// Moodle's XML of questions.
+    /// Moodle XML.
     Moodle,
-    /// GIFT, which Moodle and other systems read.
+    /// GIFT, which Moodle and other LMSs import.
     Gift,
-    /// Comma-separated values, as RFC 4180 has them.
+    /// CSV (RFC 4180).
     Csv,
 }
 
-/// One choice of a card.
+/// One option of a multiple-choice card.
 struct Choice {
     text: &'static [Inline],
     is_right: bool,
-    /// Why it is wrong.
+    /// Feedback for a distractor.
     note: Option<Note<'static>>,
 }
 
 impl Choice {
-    /// What is wrong with it, in HTML; none for the right one.
+    /// Renders the feedback as HTML. Returns `None` if there is none, as for the correct option.
     fn fault(&self, root: &str) -> Option<String> {
         let note = self.note?;
         Some(format!("{}{}", html::escaped(&note.quoted()), html::html(note.because, root)))
@@ -62,10 +63,9 @@ impl Choice {
 }
 
 impl Format {
-    /// All of them.
     pub const ALL: [Format; 4] = [Format::Anki, Format::Moodle, Format::Gift, Format::Csv];
 
-    /// What a file of it is called, and its kind.
+    /// Returns the file name and MIME type.
     pub fn file(self) -> (&'static str, &'static str) {
         match self {
             Format::Anki => ("faultline-anki.txt", "text/plain"),
@@ -75,7 +75,7 @@ impl Format {
         }
     }
 
-    /// Writes the file.
+    /// Serialises the cards in this format.
     pub fn write(self, export: &Export) -> String {
         let export = &export.drawn();
         match self {
@@ -88,7 +88,7 @@ impl Format {
 }
 
 impl Export {
-    /// The same with numbers in the place of names.
+    /// Returns a copy with all numeric templates instantiated.
     fn drawn(&self) -> Export {
         let drawn = |card: &'static Card| Asked::of(card, SEED).map_or(card, |asked| asked.card(card));
         Export {
@@ -97,13 +97,13 @@ impl Export {
         }
     }
 
-    /// The address of the run that proves a card.
+    /// Returns the URL of the run that demonstrates a card.
     fn run_of(&self, card: &Card) -> Option<String> {
         let evidence = card.evidence.as_ref()?;
         Some(format!("{}labs/{}/?{}", self.root, evidence.lab, query::from_readable(&evidence.scenario)))
     }
 
-    /// What is shown with the answer: why, and where to see it; in HTML.
+    /// Renders the explanation and the link to the run as HTML.
     fn after(&self, card: &Card) -> String {
         let mut after = String::new();
         if !card.why.is_empty() {
@@ -116,24 +116,25 @@ impl Export {
     }
 }
 
-/// By what numeric cards are drawn.
+/// The seed for numeric cards in exports and worksheets.
 pub const SEED: u64 = 1;
 const SEE_IT: &str = "See it in the lab";
-/// Under what name the topics stand in the other program.
+/// Name of the parent deck or category in the target tool.
 const COLLECTION: &str = "Faultline";
 
-/// The number that a card asks for, its tolerance, and in what they are.
+/// Returns a numeric card's answer, tolerance and unit phrase.
 fn number(card: &'static Card) -> Option<(String, String, &'static str)> {
     Asked::of(card, SEED).map(|asked| asked.number())
 }
 
-/// The steps of a card that asks for an order, as the page mixes them, each with its place from 1; none for others.
+/// Returns an ordering card's steps, shuffled as on the site, each with its 1-based correct position. Empty for other
+/// cards.
 pub fn steps(card: &'static Card) -> Vec<(usize, &'static [Inline])> {
     let Kind::Order(steps) = &card.kind else { return Vec::new() };
     Arranged::first(steps.len(), &card.id).order.into_iter().map(|at| (at + 1, steps[at].as_slice())).collect()
 }
 
-/// A card's choices in the order of the page; none for one without.
+/// Returns a card's choices in the site's order. Empty for other cards.
 fn choices(card: &'static Card) -> Vec<Choice> {
     if card.distractors.is_empty() {
         return Vec::new();
@@ -163,7 +164,7 @@ mod tests {
     }
 
     fn check(format: Format, ids: &[&str], expect: Expect) {
-        // A literal in the source has no carriage returns.
+        // Source literals contain no carriage returns.
         expect.assert_eq(&format.write(&export(ids)).replace(['\r', '\u{feff}'], ""));
     }
 
@@ -266,7 +267,7 @@ mod tests {
         }
     }
 
-    /// The cards of somebody's deck.
+    /// Builds an export from a user deck in CSV.
     fn of_deck(table: &str) -> Export {
         let deck = decks::topic_of(&decks::csv::kept(table).into_deck("x.csv", 0));
         let topic = content::open_topics().next().expect("a topic");
@@ -283,10 +284,10 @@ mod tests {
         let steps = of_deck("id,question,step 1,step 2,step 3\na,In which order?,one,a -> b,three\n");
         let text = Format::Csv.write(&steps);
         assert!(text.contains(",why,step 1,step 2,step 3\r\n") && text.contains(",one,a -> b,three\r\n"), "{text}");
-        // The page for own decks opens it.
+        // The export can be imported as a user deck.
         let again = decks::read("x.csv", &text[3..].replace('\r', ""), Default::default()).expect("it is clear");
         assert!(again.faults.is_empty() && again.cards[0].fields().iter().any(|field| field.text == "a -> b"));
-        // GIFT has one arrow a line, between a step and its place.
+        // GIFT allows one arrow per line, between a step and its position.
         let text = Format::Gift.write(&steps);
         assert!(text.contains("  =a -&gt; b -> 2\n"), "{text}");
     }

@@ -1,9 +1,9 @@
-//! Moodle's XML of questions (Moodle documentation, *Moodle XML format*): a category a topic, a question a card.
+//! Exports Moodle XML (Moodle documentation, *Moodle XML format*): one category per topic and one question per card.
 //!
-//! A number is a numerical question with its tolerance; an order is a matching question, each step with its place.
-//! A card with choices is a multiple-choice question with one right answer, and each wrong one says why it is; a card
-//! without is an essay, whose answer stands in the notes for whoever marks it. The card's id is the question's number
-//! in the question bank.
+//! A numeric card becomes a numerical question with its tolerance, and an ordering card a matching question from step
+//! to position. A card with choices becomes a single-answer multiple-choice question with feedback for each distractor.
+//! A recall card becomes an essay question, with the answer in the information for graders. The card id is the
+//! question's ID number in the question bank.
 
 use super::{COLLECTION, Choice, Export, choices, html, number, steps};
 use crate::content::{Card, Inline, Topic};
@@ -54,7 +54,7 @@ fn numerical(number: &str, off: &str) -> String {
     format!("<answer fraction=\"100\" format=\"moodle_auto_format\">\n<text>{number}</text>{tolerance}</answer>\n")
 }
 
-/// Each step and its place.
+/// Renders the subquestions that match each step to its position.
 fn matching(export: &Export, steps: &[(usize, &'static [Inline])]) -> String {
     let step = |(at, text): &(usize, &'static [Inline])| {
         let place = element("answer", &plain_text(&at.to_string()));
@@ -87,7 +87,7 @@ fn element(name: &str, content: &str) -> String {
     format!("<{name}>{content}</{name}>\n")
 }
 
-/// An element with a text in HTML.
+/// Renders an element with HTML content.
 fn formatted(name: &str, html: &str) -> String {
     format!("<{name} format=\"html\">{}</{name}>\n", plain_text(html))
 }

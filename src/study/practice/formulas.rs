@@ -1,7 +1,8 @@
-//! The models that answer numeric questions: each takes what was drawn, and says what its formula gives.
+//! The formulas that compute the answers to numeric questions.
 //!
-//! The formulae and their sources are the model package's; here are their names, what they are given, and how they read
-//! with numbers in them. `crates/content/src/models.rs` has the same list for authors, and the tests compare them.
+//! The mathematics and its sources are in the model crate. This module gives each formula its name, its arguments and a
+//! template for the worked solution. `crates/content/src/formulas.rs` has the same list for checking content, and a
+//! test compares the two.
 
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::mtbf::{self, MeanTimes};
@@ -13,39 +14,39 @@ use super::answer;
 use super::value::{MILLION, Value};
 use crate::content::Unit;
 
-/// More members or replicas than any question has.
+/// Upper bound on integer arguments, above anything a question uses.
 const N_MAX: u32 = 100_000;
 
-/// What was drawn, by name, as it stands in the text.
+/// A formula's arguments: the generated values by name, as they appear in the text.
 #[derive(Debug, Clone)]
 pub struct Args {
     pub drawn: Vec<(&'static str, &'static str)>,
-    /// In what the answer is said.
+    /// The unit of the answer.
     pub unit: Unit,
 }
 
-/// A model.
+/// A named formula that a numeric card can refer to.
 pub struct Model {
     pub name: &'static str,
-    /// The answer; none for what it refuses.
+    /// Computes the answer. Returns `None` if the arguments are invalid.
     pub answer: fn(&Args) -> Option<Value>,
-    /// The formula, with names in braces for what was drawn.
+    /// Template of the worked solution, with `{name}` placeholders.
     pub working: &'static str,
 }
 
-/// The model of that name.
+/// Looks up a formula by name.
 pub fn model(name: &str) -> Option<&'static Model> {
     MODELS.iter().find(|model| model.name == name)
 }
 
-/// The model of a card whose author wrote the answer down, in a deck of the reader's own.
+/// Name of the formula for user cards, whose answer is a fixed value.
 pub const GIVEN: &str = "given";
 
 const fn of(name: &'static str, answer: fn(&Args) -> Option<Value>, working: &'static str) -> Model {
     Model { name, answer, working }
 }
 
-/// Every model, as authors know them.
+/// All formulas, under the names that content files use.
 pub const MODELS: &[Model] = &[
     // U·T: the mean downtime in a period; see `Chance::downtime`.
     of(
@@ -55,15 +56,15 @@ pub const MODELS: &[Model] = &[
     ),
     // 1 − D/T.
     of("availability_of_downtime", availability_of_downtime, "1 − {downtime} / 1 {period}"),
-    // MTBF/(MTBF + MTTR); see `rhythm`.
+    // MTBF/(MTBF + MTTR); see `maths::mtbf`.
     of("availability_of_repair", availability_of_repair, "{mtbf} / ({mtbf} + {mttr})"),
-    // MTTR·A/U; see `rhythm::at_repair_time`.
+    // MTTR·A/U; see `mtbf::at_repair_time`.
     of("mtbf_needed", mtbf_needed, "{mttr} × {availability} % / (100 % − {availability} %)"),
-    // A year over MTBF + MTTR, which is a year's downtime over MTTR; see `rhythm::outages_per_year`.
+    // A year over MTBF + MTTR, which equals a year's downtime over MTTR; see `mtbf::outages_per_year`.
     of("outages", outages, "(1 − {availability} %) × 1 year / {mttr}"),
-    // e^(−t/MTBF); see `rhythm::reliability`.
+    // e^(−t/MTBF); see `mtbf::reliability`.
     of("reliability", reliability, "e^(−{time} / {mtbf})"),
-    // Aⁿ and 1 − Uⁿ; see `chance`.
+    // Aⁿ and 1 − Uⁿ; see `maths::probability`.
     of("series", |args| share(Chance::series(args.members()?)), "{availability} % to the power of {n}"),
     of("parallel", |args| share(Chance::parallel(args.members()?)), "1 − (1 − {availability} %) to the power of {n}"),
     // Σ C(n,i)·Aⁱ·Uⁿ⁻ⁱ from i = k; see `Chance::at_least`.
@@ -87,7 +88,7 @@ pub const MODELS: &[Model] = &[
     of("stale", stale, "C({n} − {w}, {r}) / C({n}, {r})"),
     // See `placement::mod_moved`, exact by the Chinese remainder theorem.
     of("mod_moved", mod_moved, "1 − the share of remainders that {before} and {after} agree on"),
-    // What joins or goes takes its fair share (Karger and others 1997).
+    // The nodes that join or leave move their fair share of keys (Karger et al. 1997).
     of("ring_moved", ring_moved, "the difference between {before} and {after}, over the larger,"),
     // √((N − 1)/(NV + 1)); see `placement::ring_cv`.
     of("ring_unevenness", ring_unevenness, "√(({nodes} − 1) / ({nodes} × {tokens} + 1))"),
@@ -109,7 +110,7 @@ pub const MODELS: &[Model] = &[
     of("storage_overhead", storage_overhead, "({data} + {parity}) / {data}"),
     of("checkpoint_interval", checkpoint_interval, "√(2 × {cost} × {mtbf})"),
     of("gossip_rounds", |args| count(estimates::gossip_rounds(args.n("n")?)), "log₂ {n} + ln {n}"),
-    // The number that a reader's own card gives.
+    // The fixed answer of a user card.
     of(GIVEN, |args| answer::parse(args.text("value")?, args.unit).ok(), "the answer"),
 ];
 
@@ -125,7 +126,7 @@ fn whole(n: u32) -> Option<Value> {
     Some(Value::Count(u64::from(n) * MILLION))
 }
 
-/// A count that need not be whole, to the millionth.
+/// Converts a fractional count to millionths.
 fn count(n: f64) -> Option<Value> {
     let millionths = n * MILLION as f64;
     (0.0..1e18).contains(&millionths).then_some(Value::Count((millionths + 0.5) as u64))
@@ -178,7 +179,7 @@ fn smallest_quorum(args: &Args) -> Option<Value> {
     (other <= n).then(|| n - other + 1).and_then(whole)
 }
 
-/// The chance that a read misses; none where the quorums overlap, for then there is nothing to compute.
+/// Computes the probability of a stale read. Returns `None` if the quorums overlap, since the answer is then trivial.
 fn stale(args: &Args) -> Option<Value> {
     let (n, r, w) = args.quorums()?;
     (r + w <= n).then(|| Value::Share(staleness::is_current(n, r, w).inverted()))
@@ -248,23 +249,23 @@ impl Args {
         self.drawn.iter().find(|(other, _)| *other == name).map(|(_, value)| *value)
     }
 
-    /// A whole number.
+    /// Parses an integer argument.
     fn n(&self, name: &str) -> Option<u32> {
         self.text(name)?.replace(',', "").parse().ok().filter(|n| *n <= N_MAX)
     }
 
-    /// A number of replicas.
+    /// Parses a replica count.
     fn small(&self, name: &str) -> Option<u32> {
         self.n(name).filter(|n| (1..=u32::from(quorum::N_MAX)).contains(n))
     }
 
-    /// A number, with commas between thousands if there are any.
+    /// Parses a decimal argument, which may have commas between thousands.
     fn number(&self, name: &str) -> Option<f64> {
         let number: Decimal = self.text(name)?.replace(',', "").parse().ok()?;
         Some(number.digits() as f64 / number.unit() as f64)
     }
 
-    /// A percentage, exact on both sides.
+    /// Parses a percentage into a probability with an exact complement.
     fn share(&self, name: &str) -> Option<Chance> {
         let percent: Decimal = self.text(name)?.parse().ok()?;
         Some(Chance::from_parts(percent.digits().into(), percent.complement(100)?))
@@ -279,18 +280,18 @@ impl Args {
         Period::ALL.into_iter().find(|period| period.word() == word)
     }
 
-    /// `n` members of an availability.
+    /// Returns `n` components with the given `availability`.
     fn members(&self) -> Option<impl Iterator<Item = Chance> + use<>> {
         Some(std::iter::repeat_n(self.share("availability")?, self.n("n")? as usize))
     }
 
-    /// N, R and W, where they fit.
+    /// Returns N, R and W, if R and W are at most N.
     fn quorums(&self) -> Option<(u8, u8, u8)> {
         let (n, r, w) = (self.small("n")?, self.small("r")?, self.small("w")?);
         (r <= n && w <= n).then_some((n as u8, r as u8, w as u8))
     }
 
-    /// Two sizes of a cluster that differ.
+    /// Returns the cluster sizes before and after a resize, if they differ.
     fn sizes(&self) -> Option<(u32, u32)> {
         let (before, after) = (self.n("before")?, self.n("after")?);
         (before != after && before.min(after) > 0 && before.max(after) <= 1_000).then_some((before, after))

@@ -1,15 +1,15 @@
-//! Questions whose numbers are drawn: a template, a seed, and the model that knows the answer.
+//! Generated numeric questions: a card template, a seed and a formula that computes the answer.
 //!
 //! ```text
-//! card (template) + seed ──draw──▶ Asked { values, answer, working } ──fill──▶ texts and evidence with numbers
-//! what the student typed ──answer::parse──▶ Value ──judge──▶ right, near, wrong
+//! card (template) + seed ──generate──▶ NumericQuestion { values, answer } ──substitute──▶ texts and evidence
+//! student's input ──answer::parse──▶ Value ──grade──▶ right, near or wrong
 //! ```
 //!
-//! The same card and seed ask the same question everywhere: values are drawn from a stream of their own, and the answer
-//! is the model's. Times are whole microseconds, counts whole millionths, and shares carry both their sides
-//! ([`Chance`]), so that what is shown and what is compared has no rounding of its own.
+//! The same card and seed give the same question everywhere: the values come from a dedicated RNG stream, and the answer
+//! from the model crate. Times are integer microseconds, counts are integer millionths, and probabilities carry their
+//! complement ([`Chance`]), so display and comparison add no rounding error.
 //!
-//! Left out: answers that are intervals, and questions whose right answer is that it cannot be known.
+//! Not supported: interval answers, and questions whose answer is "it cannot be known".
 
 pub mod answer;
 mod formulas;
@@ -21,21 +21,21 @@ use crate::content::{Card, Evidence, Inline, Kind, Numeric, Target, Unit};
 pub use formulas::{Args, GIVEN, model};
 pub use value::{Value, Verdict, judge};
 
-/// How often values are drawn until the model takes them.
+/// Maximum number of attempts to generate values that the formula accepts.
 const ATTEMPTS_MAX: u32 = 200;
 
-/// A question with its numbers.
+/// A numeric card instantiated with concrete values.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Asked {
     numeric: &'static Numeric,
-    /// What the names in the texts stand for.
+    /// The value of each `{placeholder}`.
     values: Vec<(&'static str, String)>,
-    /// What the model says.
+    /// The correct answer.
     pub answer: Value,
 }
 
 impl Asked {
-    /// The question of a card under a seed; none for a card that is no template, or one that no model answers.
+    /// Instantiates a card with `seed`. Returns `None` if it is not numeric or its formula gives no answer.
     pub fn of(card: &'static Card, seed: u64) -> Option<Asked> {
         match &card.kind {
             Kind::Numeric(numeric) => Asked::draw(numeric, &card.id, seed),
@@ -64,17 +64,17 @@ impl Asked {
         Some(Asked { numeric, values, answer })
     }
 
-    /// The answer as it is shown.
+    /// Formats the correct answer.
     pub fn shown(&self) -> String {
         self.answer.shown(self.numeric.unit)
     }
 
-    /// A value as the answer would be shown.
+    /// Formats a value in the answer's unit.
     pub fn value_text(&self, value: Value) -> String {
         value.shown(self.numeric.unit)
     }
 
-    /// The answer and its tolerance as plain numbers, and in what they are.
+    /// Returns the answer and tolerance as plain numbers, and a phrase naming their unit.
     pub fn number(&self) -> (String, String, &'static str) {
         let Numeric { unit, tolerance, .. } = self.numeric;
         let (number, off) = self.answer.number(*unit, *tolerance);
@@ -88,7 +88,7 @@ impl Asked {
         (number, off, measure)
     }
 
-    /// The card with the numbers in its texts, for those who cannot draw: it stays as long as the page.
+    /// Returns a copy of the card with the values substituted, for exports. The copy is leaked.
     pub fn card(&self, card: &Card) -> &'static Card {
         Box::leak(Box::new(Card {
             prompt: self.text(&card.prompt),
@@ -99,15 +99,15 @@ impl Asked {
         }))
     }
 
-    /// The formula with the numbers in it, and what it comes to.
+    /// Returns the worked solution: the formula with its values and result.
     pub fn working(&self) -> &str {
         self.values.last().map_or("", |(_, working)| working)
     }
 
-    /// How what a student typed is read, which is no mark: `4 or 4000`.
+    /// Echoes how the input is interpreted, such as `4 or 4000`, without grading it.
     ///
     /// # Errors
-    /// What cannot be read and what could.
+    /// Returns a message that explains the accepted formats.
     pub fn read(&self, typed: &str) -> Result<String, String> {
         let readings = answer::readings(typed, self.numeric.unit)?;
         match readings.doubt {
@@ -116,10 +116,10 @@ impl Asked {
         }
     }
 
-    /// Reads what a student typed, and says how near it is. Of several readings the one counts that is nearest.
+    /// Parses and grades the input. If it is ambiguous, the reading with the best verdict counts.
     ///
     /// # Errors
-    /// A sentence that says what cannot be read and what could.
+    /// Returns a message that explains the accepted formats.
     pub fn check(&self, typed: &str) -> Result<(Value, Verdict), String> {
         let readings = answer::readings(typed, self.numeric.unit)?;
         let judged = readings.values.iter().map(|value| (*value, judge(*value, self.answer, self.numeric.tolerance)));
@@ -130,11 +130,11 @@ impl Asked {
         }
     }
 
-    /// A text with the numbers in the place of the names.
+    /// Substitutes the values for the placeholders in `text`.
     pub fn text(&self, text: &[Inline]) -> Vec<Inline> {
         let fill = |text: &str| {
             let text = filled(text, &self.values);
-            // The space between a number and its unit does not break.
+            // Keep each number and its unit on one line.
             bound(&text)
         };
         let part = |part: &Inline| match part {
@@ -150,7 +150,7 @@ impl Asked {
         text.iter().map(part).collect()
     }
 
-    /// The run that shows it, with the numbers.
+    /// Substitutes the values into a run's scenario and assertions.
     pub fn evidence(&self, evidence: &Evidence) -> Evidence {
         let all = |texts: &[String]| texts.iter().map(|text| filled(text, &self.values)).collect();
         Evidence {
@@ -162,7 +162,7 @@ impl Asked {
     }
 }
 
-/// A text with values in the place of `{names}`; a name that stands for nothing stays.
+/// Replaces `{name}` placeholders. Unknown ones are left as they are.
 fn filled(text: &str, values: &[(&str, String)]) -> String {
     let mut parts = text.split('{');
     let mut out = parts.next().unwrap_or_default().to_owned();
@@ -185,7 +185,7 @@ fn filled(text: &str, values: &[(&str, String)]) -> String {
     out
 }
 
-/// Keeps each number and what follows it on a line, where that is short enough for a unit.
+/// Puts a non-breaking space between each number and a following unit.
 fn bound(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut words = text.split(' ').peekable();

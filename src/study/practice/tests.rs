@@ -1,16 +1,16 @@
-//! What the templates ask and what the models answer: tables, and every template of the site under many seeds.
+//! Tests for numeric questions: known answers for each formula, and every built-in template under many seeds.
 
 use super::*;
 use crate::content::{self, Pack, Unit, plain};
 use faultline_content::formulas::{Dimension, MODELS as NAMED};
 
-/// Every template of the site.
+/// Returns all built-in numeric cards.
 fn templates() -> Vec<&'static Card> {
     let cards = content::open_topics().filter_map(|topic| Pack::Cards(topic).texts()).flat_map(|texts| &texts.cards);
     cards.filter(|card| matches!(card.kind, Kind::Numeric(_))).collect()
 }
 
-/// The question of a template that is none of the site's.
+/// Instantiates an ad hoc template.
 fn asked(model: &str, draw: &[(&str, &[&str])], unit: Unit, seed: u64) -> Option<Asked> {
     let draw = draw.iter().map(|(name, values)| crate::content::Draw {
         name: (*name).to_owned(),
@@ -21,7 +21,7 @@ fn asked(model: &str, draw: &[(&str, &[&str])], unit: Unit, seed: u64) -> Option
     Asked::draw(Box::leak(Box::new(numeric)), "test", seed)
 }
 
-/// A model's answer for values, as it is shown, and its working.
+/// Asserts a formula's worked solution for the given values.
 fn check(model: &str, unit: Unit, values: &[(&str, &str)], expect: &str) {
     let lists: Vec<(&str, [&str; 1])> = values.iter().map(|(name, value)| (*name, [*value])).collect();
     let draw: Vec<(&str, &[&str])> = lists.iter().map(|(name, value)| (*name, value.as_slice())).collect();
@@ -31,7 +31,7 @@ fn check(model: &str, unit: Unit, values: &[(&str, &str)], expect: &str) {
 
 #[test]
 fn authors_and_the_app_know_the_same_models() {
-    // Beside them, `given` answers the cards of readers' own decks.
+    // `given` is only for cards in user decks.
     let known: Vec<&str> = formulas::MODELS.iter().map(|model| model.name).filter(|name| *name != GIVEN).collect();
     assert_eq!(known, NAMED.iter().map(|model| model.name).collect::<Vec<_>>());
     for named in NAMED {

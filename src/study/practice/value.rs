@@ -1,41 +1,40 @@
-//! What a numeric question asks for, how it is shown, and how near another value is to it.
+//! The value of a numeric answer: formatting, and grading against a tolerance.
 
 use faultline_model::maths::probability::Chance;
 use faultline_model::tick::Tick;
 
 use crate::content::{Tolerance, Unit};
 
-/// A millionth: what counts are counted in.
+/// Fixed-point scale of counts, which are stored in millionths.
 pub const MILLION: u64 = 1_000_000;
-/// An answer so many times the tolerance away is near: a slip of rounding, no other idea.
+/// An answer within this multiple of the tolerance is near: probably a rounding error rather than a wrong method.
 const NEAR: u64 = 10;
-/// Digits that a count is shown with.
+/// Values are displayed with four significant digits, that is, with a mantissa below this.
 const SHOWN_MAX: u64 = 10_000;
 
-/// An answer.
+/// The answer to a numeric question.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Value {
-    /// A length of time.
+    /// A duration.
     Time(Tick),
-    /// A chance or a part of a whole: `up` is it.
+    /// A probability or fraction, in `up`.
     Share(Chance),
-    /// A number of things, in millionths.
+    /// A count, in millionths.
     Count(u64),
 }
 
-/// How near an answer is.
+/// The grade of a numeric answer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Verdict {
     /// Within the tolerance.
     Right,
-    /// Within ten times as much: not right, but no other idea either.
+    /// Outside the tolerance, but within ten times it.
     Near,
-    /// Something else.
     Wrong,
 }
 
 impl Value {
-    /// As the labs' reports write it: `43 min 49.7 s`, `99.9 %`, `0.999`, `2.667`, `12 ms`.
+    /// Formats the value as the labs' reports do: `43 min 49.7 s`, `99.9 %`, `0.999`, `2.667`, `12 ms`.
     pub fn shown(self, unit: Unit) -> String {
         match (self, unit) {
             (Value::Time(time), Unit::Ms) => format!("{} ms", decimal(rounded(time.0), 3)),
@@ -48,8 +47,8 @@ impl Value {
 }
 
 impl Value {
-    /// As a plain number in a unit's own measure (seconds, milliseconds, percent, parts of one, things), and how far
-    /// off an answer may be in it: for programs that mark numbers themselves.
+    /// Returns the value and its absolute tolerance as plain numbers, for tools that grade numbers themselves. The unit
+    /// is seconds, milliseconds, per cent, a fraction of one or a count.
     pub fn number(self, unit: Unit, tolerance: Tolerance) -> (String, String) {
         let places = if unit == Unit::Ms { 3 } else { 6 };
         match (self, tolerance) {
@@ -62,7 +61,7 @@ impl Value {
             }
             (Value::Share(share), tolerance) => {
                 let Tolerance::Relative(ppm) = tolerance else { return (share.percent(), "0".to_owned()) };
-                // In billionths of a percent, or of one.
+                // In billionths of the unit.
                 let whole = if unit == Unit::Percent { 100.0 } else { 1.0 };
                 let off = share.up.min(share.down) * whole * f64::from(ppm) * 1e3;
                 let shown = if unit == Unit::Percent { share.percent() } else { hundredth(&share.percent()) };
@@ -72,7 +71,7 @@ impl Value {
     }
 }
 
-/// To four digits; what is whole stays whole.
+/// Rounds to four significant digits, but never to a multiple of more than a million.
 fn rounded(value: u64) -> u64 {
     let mut unit = 1;
     while value / unit >= SHOWN_MAX && unit < MILLION {
@@ -81,7 +80,7 @@ fn rounded(value: u64) -> u64 {
     value.saturating_add(unit / 2) / unit * unit
 }
 
-/// `value` · 10^−`places`, without zeros at the end.
+/// Formats `value` · 10^−`places` without trailing zeros.
 fn decimal(value: u64, places: u32) -> String {
     let unit = 10u64.pow(places);
     let fraction = format!("{:0width$}", value % unit, width = places as usize);
@@ -89,7 +88,7 @@ fn decimal(value: u64, places: u32) -> String {
     if fraction.is_empty() { (value / unit).to_string() } else { format!("{}.{fraction}", value / unit) }
 }
 
-/// A hundredth of a decimal number, by moving its point: `99.9` is `0.999`.
+/// Converts a percentage to a fraction by moving the decimal point: `99.9` becomes `0.999`.
 fn hundredth(percent: &str) -> String {
     let (whole, fraction) = percent.split_once('.').unwrap_or((percent, ""));
     let Ok(whole) = whole.parse::<u32>() else { return format!("{percent} %") };
@@ -99,21 +98,21 @@ fn hundredth(percent: &str) -> String {
     if rest.is_empty() { ones.to_owned() } else { format!("{ones}.{rest}") }
 }
 
-/// How near a given value is to the right one.
+/// Grades `given` against the correct value.
 pub fn judge(given: Value, right: Value, tolerance: Tolerance) -> Verdict {
     match (given, right) {
         (Value::Time(given), Value::Time(right)) => whole(given.0, right.0, tolerance),
         (Value::Count(given), Value::Count(right)) => whole(given, right, tolerance),
         (Value::Share(given), Value::Share(right)) => {
             let Tolerance::Relative(ppm) = tolerance else { return Verdict::Wrong };
-            // Both sides are exact where they are small, so the smaller tells what lies between them.
+            // Compare on the smaller of p and 1 − p, where floating point is precise.
             let (off, of) = if right.up <= right.down {
                 (given.up - right.up, right.up)
             } else {
                 (given.down - right.down, right.down)
             };
             let limit = of * f64::from(ppm) / MILLION as f64;
-            // What a float's last digits say is no difference.
+            // The extra term absorbs floating-point rounding.
             verdict(off.abs() <= limit + 1e-12 * of, off.abs() <= limit * NEAR as f64)
         }
         _ => Verdict::Wrong,
@@ -127,7 +126,7 @@ fn whole(given: u64, right: u64, tolerance: Tolerance) -> Verdict {
             let limit = u128::from(right) * u128::from(ppm) / u128::from(MILLION);
             (limit, limit * u128::from(NEAR))
         }
-        // Exact counts: one beside is near.
+        // For an exact count, off by one is near.
         Tolerance::Absolute(0) => (0, u128::from(MILLION)),
         Tolerance::Absolute(limit) => (limit.into(), u128::from(limit) * u128::from(NEAR)),
     };

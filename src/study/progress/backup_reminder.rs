@@ -1,13 +1,16 @@
-//! When to remind a student of a backup: a browser that makes no promise may clear a site's data, as Safari does after
-//! seven days without a visit.
+//! Decides when to remind the student to make a backup.
+//!
+//! A browser may evict a site's data, as Safari does after seven days without a visit. So after the first few answers
+//! the page requests persistent storage (`navigator.storage.persist()`). If the browser refuses, the student is
+//! reminded of a backup once a week.
 
 use super::review_log::Progress;
 
 const WEEK_MS: u64 = 7 * 24 * 3_600_000;
-/// After so many answers the browser is asked to keep them until their reader deletes them.
+/// Number of answers after which persistent storage is requested.
 pub const FIRST_ANSWERS: usize = 3;
 
-/// Whether there are answers older than a week that came after the last backup. Times are milliseconds since 1970.
+/// Returns whether a review made since the last backup is at least a week old. Times are Unix milliseconds.
 pub fn is_due(progress: &Progress, backed_up_at: u64, now: u64) -> bool {
     let mut since = progress.reviews().iter().filter(|review| review.at > backed_up_at);
     since.next().is_some_and(|review| review.at.saturating_add(WEEK_MS) <= now)

@@ -1,5 +1,7 @@
-//! A month of study with two tabs, a clock that is set, and a storage that is full, cleared and damaged now and then.
-//! No answer is lost, and a tab says so when only it holds one.
+//! Fault-injection tests for progress storage.
+//!
+//! A property test simulates a month of study with two tabs, clock changes, and storage that fills up, is cleared or is
+//! corrupted. No answer may be lost, and a tab must report when it holds the only copy.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -12,7 +14,7 @@ use super::tab_sync::Kept;
 use super::{Progress, Review};
 use crate::platform::browser::storage::StorageError;
 
-/// What all tabs share, with a limit of bytes. A tab sees what others wrote only when it is told.
+/// In-memory localStorage shared by all tabs, with an optional quota.
 #[derive(Default)]
 pub struct Disk {
     pub texts: RefCell<BTreeMap<String, String>>,
@@ -20,7 +22,7 @@ pub struct Disk {
     pub is_blocked: bool,
 }
 
-/// The disk as a tab sees it.
+/// One tab's view of the storage. It sees other tabs' writes only after a refresh.
 pub struct View<'a> {
     disk: &'a Disk,
     seen: RefCell<BTreeMap<String, String>>,
@@ -36,7 +38,7 @@ impl Disk {
         Disk { texts: RefCell::new(texts), ..Disk::default() }
     }
 
-    /// The keys and their texts.
+    /// Lists all keys and their values.
     pub fn shown(&self) -> String {
         self.texts.borrow().iter().map(|(key, text)| format!("[{key}]\n{text}")).collect()
     }
@@ -86,7 +88,7 @@ impl<'a> Tab<'a> {
         tab
     }
 
-    /// It is told of what others wrote.
+    /// Delivers other tabs' writes, as a `storage` event would.
     fn look(&mut self) {
         self.view.seen.replace(self.view.disk.texts.borrow().clone());
         self.kept = self.kept.with(&self.view, &Progress::default(), "");
@@ -103,20 +105,20 @@ impl<'a> Tab<'a> {
     }
 }
 
-/// What happens next in the month.
+/// One step of the simulated month.
 #[derive(Debug, Clone)]
 enum Event {
-    /// A tab gets an answer, and the tabs are told of it at once, or with a later one.
+    /// An answer is given in one tab. The tabs sync immediately if `notify` is set, and later otherwise.
     Answer { tab: usize, are_told: bool },
-    /// The clock goes on, or is set forth or back, by so many hours.
+    /// The wall clock jumps forwards or backwards by this many hours.
     Clock(i64),
-    /// Others fill the storage, or leave it.
+    /// The quota is exhausted, or freed again.
     Full(bool),
-    /// Every tab that says that all is kept is closed and opened again.
+    /// Every tab that reports its data as persisted is closed and reopened.
     Reopen,
-    /// The browser clears its data, while the tabs are open.
+    /// Site data is cleared while the tabs are open.
     Clear,
-    /// A character of what is kept falls over.
+    /// One character of the stored text is corrupted.
     Damage(usize),
 }
 
@@ -131,7 +133,7 @@ fn an_event() -> impl Strategy<Value = Event> {
     ]
 }
 
-/// Both tabs hear of each other until nobody writes any more.
+/// Refreshes both tabs until they converge.
 fn tell(tabs: &mut [Tab]) {
     for _ in 0..3 {
         tabs.iter_mut().for_each(Tab::look);
@@ -149,7 +151,7 @@ proptest! {
             match event {
                 Event::Answer { tab, are_told } => {
                     clock += 9_000;
-                    // Each card once, so that a clock that is set back cannot bring the same moment of the same card.
+                    // Use each card once, so that setting the clock back cannot repeat a (card, time) key.
                     let line = format!("card-{},{clock},good,recall,,60", given.len());
                     tabs[tab].answer(&line);
                     given.push(line);
@@ -168,7 +170,7 @@ proptest! {
                 }
                 Event::Clear => {
                     tell(&mut tabs);
-                    // The next answer brings all of it back; before, somebody may have wanted it gone.
+                    // Data is restored only by the next answer, because the user may have cleared it on purpose.
                     disk.texts.take();
                     tell(&mut tabs);
                     disk.bytes_max.take();
@@ -217,7 +219,7 @@ fn what_cannot_be_read_is_set_aside_until_somebody_has_dealt_with_it() {
     .assert_eq(&disk.shown());
     let set_aside = [(&PROGRESS, "b,2,godo,,,\n".to_owned())];
     assert_eq!((&tab.kept.aside[..], *tab.kept.status), (&set_aside[..], Status::Kept));
-    // A backup has it, and brings it to another browser.
+    // A backup carries the quarantined lines to another browser.
     let file = tab.kept.to_file();
     assert!(file.ends_with("c,3,good,,,\nb,2,godo,,,\n"));
     let (read, damaged) = Progress::parse(&file).expect("a backup");
@@ -261,7 +263,7 @@ fn a_later_versions_answers_are_left_and_new_ones_kept_beside_them() {
     assert_eq!(disk.texts.borrow()[PROGRESS.key], later);
     let tab = Tab::open(&disk);
     assert!(tab.knows("a,1,good,,,") && *tab.kept.status == Status::Beside(3));
-    // Once the text can be read, both are one.
+    // Once the main key is readable again, the two are merged.
     disk.texts.borrow_mut().insert(PROGRESS.key.to_owned(), format!("{HEAD}b,2,good,,,\n"));
     let tab = Tab::open(&disk);
     assert_eq!((tab.kept.progress.reviews().len(), *tab.kept.status), (2, Status::Kept));
@@ -294,7 +296,7 @@ fn forgetting_holds_in_every_tab_and_in_no_other_text() {
     tell(&mut tabs);
     assert!(tabs.iter().all(|tab| tab.kept.progress.reviews().is_empty() && tab.kept.aside.is_empty()));
     assert_eq!(disk.texts.borrow().keys().collect::<Vec<_>>(), [DECKS.key, "faultline.progress.forgotten"]);
-    // A backup brings everything back.
+    // Importing a backup restores the deleted reviews.
     tabs[1].answer("a,1,good,,,");
     tell(&mut tabs);
     assert!(tabs.iter().all(|tab| tab.knows("a,1,good,,,")));

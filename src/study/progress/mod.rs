@@ -1,5 +1,5 @@
-//! The reviews of a student: which card, when, how well it was known. They stay in the browser, as one text in its
-//! storage, and travel as a file of the same form.
+//! The student's review log: which card was answered, when and how well. It is stored as one line-based text in
+//! localStorage, and backups are files in the same format.
 //!
 //! ```text
 //! faultline-progress,2
@@ -8,12 +8,17 @@
 //! nines-four-a-week,1764000000000,good,choice,,60
 //! ```
 //!
-//! Lines of plain values, so that a spreadsheet opens an exported file and a fault has a line number. Nothing that
-//! follows from the reviews is kept: when a card is due is computed from them, as a run is from its scenario.
+//! The format is plain CSV, so a spreadsheet can open a backup and each error has a line number. Nothing derived is
+//! stored: due dates are computed from the reviews, as a run is computed from its scenario. Reviews of cards that no
+//! longer exist are kept.
 //!
-//! `progress` knows the form of the text. `text` knows the keys of all that is kept: what cannot be read is set aside
-//! until somebody has dealt with it, and never overwritten. `kept` joins what a tab knows with what is there, and
-//! `keeper` shares it with the page. Reviews of cards that no longer exist are kept.
+//! Merging is commutative, associative and idempotent, and each tab reads storage before it writes. So two tabs, a
+//! backup and a browser that cleared its data all converge on the same reviews.
+//!
+//! `review_log` defines the format and the merge. `storage` has the keys, and the rules for corrupt and newer data that
+//! decks and exams share. `tab_sync` reconciles a tab with storage, `provider` shares the result with components, and
+//! `backup_reminder` guards against eviction. `fault_tests` simulates a month of storage failures. `tests/saved/` has a
+//! file in every released format, and all of them must keep loading.
 
 mod backup_reminder;
 #[cfg(test)]

@@ -1,4 +1,8 @@
-//! Keeps the progress in the browser's storage and shares it with every component.
+//! The Yew context provider for the student's progress. It persists changes in localStorage and syncs them between
+//! tabs.
+//!
+//! On pages that ask cards, it also renders a banner above the content. The banner reports quarantined data until the
+//! student has viewed, saved or discarded it, as well as storage failures and due backups.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -17,30 +21,30 @@ use super::storage::{Browser, KeptText, Status};
 use super::tab_sync::{Aside, Kept};
 use crate::platform::browser::{self, storage};
 
-/// The name of the file that a backup is saved as.
+/// File name of a backup.
 pub const FILE_NAME: &str = "faultline-progress.csv";
-/// When the student last saved a backup, or wanted none.
+/// Storage key for the time at which the student last saved or postponed a backup.
 const BACKED_UP_KEY: &str = "faultline.progress.backed-up";
 
-/// The progress and what can be done with it.
+/// Handle for reading and updating the student's progress.
 #[derive(Clone, PartialEq)]
 pub struct ProgressHandle {
     pub progress: Rc<Progress>,
     pub status: Rc<Status>,
-    /// What could not be read and nobody has dealt with yet.
+    /// Unreadable data that the student has not dealt with yet.
     pub aside: Rc<Aside>,
-    /// Whether the student should save a backup: the browser may clear its data.
+    /// Whether to show the backup reminder, because the browser may evict the data.
     pub is_backup_due: bool,
-    /// The topics that the student learns, by their ids; none means all.
+    /// Ids of the topics being studied. Empty means all.
     pub aim: Rc<Aim>,
     state: UseReducerHandle<State>,
 }
 
 impl ProgressHandle {
-    /// Adds a review and keeps it.
+    /// Records a review and saves it.
     pub fn record(&self, review: Review) {
         if self.progress.reviews().len() + 1 == backup_reminder::FIRST_ANSWERS {
-            // Whatever comes of it, a week later it is asked again.
+            // Request persistent storage. The result is ignored, because the reminder checks again in a week.
             spawn_local(async {
                 browser::promises_to_keep().await;
             });
@@ -48,7 +52,7 @@ impl ProgressHandle {
         self.join(&[review]);
     }
 
-    /// Adds reviews that may be there already, also as ones that were taken back; whether one was not.
+    /// Records reviews that may already be in the log, possibly as undone. Returns whether any was new.
     pub fn record_all(&self, reviews: &[Review]) -> bool {
         let known = self.progress.reviews();
         let is_known = |review: &Review| {
@@ -67,25 +71,25 @@ impl ProgressHandle {
         self.state.dispatch(Action::Join(added, String::new()));
     }
 
-    /// Takes a review back.
+    /// Undoes a review by recording a tombstone.
     pub fn take_back(&self, review: &Review) {
         self.record(Review { rating: None, ..review.clone() });
     }
 
-    /// Keeps how the student wants to study.
+    /// Saves the study settings.
     pub fn set_pace(&self, pace: Pace) {
         self.state.dispatch(Action::Join(Progress::with(pace), String::new()));
     }
 
-    /// Keeps which topics the student learns.
+    /// Saves which topics the student is studying.
     pub fn set_aim(&self, aim: Aim) {
         self.state.dispatch(Action::Aim(aim));
     }
 
-    /// Adds the reviews of an exported file. Lines that cannot be read are set aside.
+    /// Merges in a backup file. Unreadable lines are quarantined.
     ///
     /// # Errors
-    /// [`ProgressError`]; then nothing has changed.
+    /// Returns a [`ProgressError`] and changes nothing if the file is not a usable backup.
     pub fn import(&self, text: &str) -> Result<Imported, ProgressError> {
         let (imported, damaged) = Progress::parse(text)?;
         let result = (*self.progress).clone().join(&imported);
@@ -96,62 +100,62 @@ impl ProgressHandle {
         Ok(result)
     }
 
-    /// Saves everything as a file, with what was set aside.
+    /// Downloads a backup, including any quarantined lines.
     ///
     /// # Errors
-    /// The browser refused to make the file.
+    /// Fails if the browser cannot create the file.
     pub fn back_up(&self) -> Result<(), JsValue> {
         browser::save_file(FILE_NAME, "text/csv", &(self.state.kept.to_file() + &selected_topics::to_line(&self.aim)))?;
         self.put_backup_off();
         Ok(())
     }
 
-    /// Reminds of a backup in a week at the earliest.
+    /// Postpones the backup reminder by at least a week.
     pub fn put_backup_off(&self) {
         self.state.dispatch(Action::BackedUp);
     }
 
-    /// Forgets what was set aside.
+    /// Deletes a document's quarantined data.
     pub fn discard(&self, text: &'static KeptText) {
         self.state.dispatch(Action::Discard(text));
     }
 
-    /// Forgets every review and the pace.
+    /// Deletes all reviews and the study settings.
     pub fn forget(&self) {
         self.state.dispatch(Action::Forget);
     }
 }
 
-/// The progress, from its context.
+/// Returns the progress handle from the enclosing [`ProgressProvider`].
 #[hook]
 pub fn use_progress() -> ProgressHandle {
     use_context::<ProgressHandle>().expect("each page that shows it stands in a keeper")
 }
 
 thread_local! {
-    /// The last state, for the pages that follow: a lab has no use for it, and a browser that keeps nothing would
-    /// forget the answers there.
+    /// The latest state, carried across navigation. Labs have no provider, so without this a visit to one would lose
+    /// the answers when storage is unavailable.
     static LAST: RefCell<Option<State>> = const { RefCell::new(None) };
 }
 
 #[derive(Clone, PartialEq)]
 struct State {
     kept: Kept,
-    /// None as long as the browser was not asked whether it may clear its data.
+    /// `None` until the browser has been asked for persistent storage.
     is_backup_due: Option<bool>,
     aim: Rc<Aim>,
 }
 
 enum Action {
-    /// Take in what the storage holds.
+    /// Reload from storage.
     Refresh,
-    /// Add a progress, and lines that could not be read.
+    /// Merge in progress, and quarantine the given unreadable lines.
     Join(Progress, String),
     Discard(&'static KeptText),
     Aim(Aim),
     Forget,
     BackedUp,
-    /// The browser has said whether it may clear its data.
+    /// The browser has answered the request for persistent storage.
     Asked {
         is_backup_due: bool,
     },
@@ -161,7 +165,7 @@ impl Reducible for State {
     type Action = Action;
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
-        // What was begun on one page may end on the next, whose state is newer.
+        // An action dispatched on one page may be reduced after navigation, when the shared state is newer.
         let mut next = LAST.take().unwrap_or_else(|| (*self).clone());
         let (mut added, mut damaged) = (Progress::default(), String::new());
         match action {
@@ -178,7 +182,7 @@ impl Reducible for State {
                 let _ = selected_topics::keep(&Browser, &next.aim);
             }
             Action::Aim(aim) => {
-                // Where nothing can be kept, it holds until the page is closed.
+                // If saving fails, the selection lasts until the page is closed.
                 let _ = selected_topics::keep(&Browser, &aim);
                 next.aim = Rc::new(aim);
             }
@@ -194,12 +198,12 @@ impl Reducible for State {
     }
 }
 
-/// What stands above the pages of a keeper, by how well the answers are kept.
+/// Renders the storage status banner above a provider's children.
 #[derive(Clone, Copy)]
 pub struct Above(pub fn(&ProgressHandle) -> Html);
 
 impl PartialEq for Above {
-    /// A page never changes what stands above it.
+    /// Always equal, because a page never changes its banner.
     fn eq(&self, _: &Above) -> bool {
         true
     }
@@ -207,14 +211,14 @@ impl PartialEq for Above {
 
 #[derive(Properties, PartialEq)]
 pub struct KeeperProps {
-    /// Pages that ask cards have it.
+    /// Set by pages that ask cards.
     #[prop_or_default]
     pub above: Option<Above>,
     pub children: Html,
 }
 
-/// Provides the progress to what is in it. It is read when the page has been drawn, and whenever another tab keeps
-/// something.
+/// Provides a [`ProgressHandle`] to its children. Progress is loaded after the first render, and again whenever another
+/// tab writes to storage.
 #[component]
 pub fn Keeper(props: &KeeperProps) -> Html {
     let first = || State { kept: Kept::unread(), is_backup_due: None, aim: Rc::default() };
@@ -224,7 +228,7 @@ pub fn Keeper(props: &KeeperProps) -> Html {
         use_effect_with((), move |()| {
             state.dispatch(Action::Refresh);
             let window = web_sys::window().expect("effects run in a browser");
-            // A page that Back brings again was not told what other tabs did meanwhile.
+            // A page restored from the back/forward cache has missed other tabs' `storage` events.
             let listeners = ["storage", "pageshow"].map(|name| {
                 let state = state.clone();
                 EventListener::new(&window, name, move |_| state.dispatch(Action::Refresh))
@@ -243,7 +247,7 @@ pub fn Keeper(props: &KeeperProps) -> Html {
     }
 }
 
-/// Asks the browser once a visit, if a backup would be due, whether it needs one.
+/// If a backup would be due, requests persistent storage once per visit and enables the reminder if that is refused.
 #[hook]
 fn use_reminder(state: &UseReducerHandle<State>, is_shown: bool) {
     let is_open = is_shown && state.kept.status.is_kept() && state.is_backup_due.is_none();

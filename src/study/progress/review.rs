@@ -1,52 +1,52 @@
-//! One review: a card was asked, and how well it was known; and the line that says it.
+//! One entry of the review log, and its CSV line.
 //!
-//! A review is never changed. One that was a slip is *taken back*: its line stays and says so, because another tab or a
-//! file may still hold it, and a review that is merely gone would come back from there.
+//! Reviews are immutable. Undoing one turns it into a tombstone rather than deleting it, because another tab or a
+//! backup may still have it and would bring it back in the next merge.
 
 use std::fmt;
 
 use crate::platform::local_date::{DAY_MS, Day, Moment};
 
-/// How well a card was known, in the four steps of spaced repetition.
+/// The four recall grades of spaced repetition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Rating {
-    /// Not known; the card comes again on the same day.
+    /// Not recalled. The card is repeated on the same day.
     Again,
     Hard,
     Good,
     Easy,
 }
 
-/// How a card was answered.
+/// The way in which a card was answered.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum How {
-    /// Version 1 did not say.
+    /// Not recorded by format version 1.
     Unsaid,
-    /// One of several answers was chosen, and the page marked it.
+    /// Multiple choice, graded automatically.
     Choice,
-    /// The answer was shown, and the student said how well it was known.
+    /// The student revealed the answer and self-graded.
     Recall,
-    /// A number was given.
+    /// A typed number.
     Number,
-    /// Things were put in order.
+    /// Ordering steps.
     Order,
-    /// A run was predicted.
+    /// Predicting a run.
     Prediction,
 }
 
-/// One review.
+/// One answer to one card.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Review {
     /// The card's id.
     pub card: String,
-    /// Milliseconds since 1970. With the card, it tells reviews apart.
+    /// Unix milliseconds. Together with `card`, it identifies the review.
     pub at: u64,
-    /// None if the review was taken back.
+    /// `None` if the review was undone.
     pub rating: Option<Rating>,
     pub how: How,
     /// The misconception behind a wrong choice.
     pub misconception: Option<String>,
-    /// What the clock on the wall was ahead of UTC, in minutes: on which day it was. Version 1 did not say.
+    /// The UTC offset in minutes, which determines the local day. Not recorded by format version 1.
     pub zone_min: Option<i16>,
 }
 
@@ -63,14 +63,14 @@ const HOWS: [(How, &str); 6] = [
 ];
 
 const ID_MAX: usize = 120;
-/// No place on Earth is further from UTC than 14 hours.
+/// Bound on a valid UTC offset. Real ones are at most 14 hours.
 const ZONE_MIN_MAX: i16 = 24 * 60;
 
 impl Rating {
-    /// Every rating, from the worst.
+    /// All ratings, worst first.
     pub const ALL: [Rating; 4] = [Rating::Again, Rating::Hard, Rating::Good, Rating::Easy];
 
-    /// What it is called in files and messages.
+    /// Returns the name used in files and in messages to the host page.
     pub fn word(self) -> &'static str {
         RATINGS[self as usize].1
     }
@@ -84,17 +84,17 @@ impl Rating {
 }
 
 impl How {
-    /// What it is called in files and messages.
+    /// Returns the name used in files and in messages to the host page.
     pub fn word(self) -> &'static str {
         HOWS[self as usize].1
     }
 }
 
 impl Review {
-    /// The columns of a line.
+    /// The CSV header row.
     pub const HEADER: &str = "card,at,rating,how,misconception,zone";
 
-    /// Reads a line.
+    /// Parses a CSV line.
     pub fn parse(line: &str) -> Option<Review> {
         let [card, at, rating, how, misconception, zone] = cells(line)?;
         let zone_min = match zone {
@@ -111,7 +111,7 @@ impl Review {
         })
     }
 
-    /// Reads a line of version 1: `card,at,correct,misconception`. Right was good, wrong was again.
+    /// Parses a version 1 line, `card,at,correct,misconception`. Correct maps to Good and incorrect to Again.
     pub fn parse_version_1(line: &str) -> Option<Review> {
         let [card, at, correct, misconception] = cells(line)?;
         let rating = match correct {
@@ -124,13 +124,13 @@ impl Review {
         Some(Review { card: id(card)?, at: at.parse().ok()?, rating: Some(rating), how, misconception, zone_min: None })
     }
 
-    /// Whether the card was known.
+    /// Returns whether the card was recalled.
     pub fn is_right(&self) -> bool {
         self.rating.is_some_and(|rating| rating != Rating::Again)
     }
 
-    /// Whether of two that say different things of the same review this one holds. Any strict order will do, as long as
-    /// every tab has the same; what was taken back stays so.
+    /// Resolves a conflict between two versions of the same review. Any strict total order works if every tab uses the
+    /// same one. A tombstone always wins.
     pub(super) fn prevails_over(&self, other: &Review) -> bool {
         fn rank(review: &Review) -> impl Ord + '_ {
             (review.rating.is_none(), review.rating, review.how, &review.misconception, review.zone_min)
@@ -149,7 +149,7 @@ impl fmt::Display for Review {
     }
 }
 
-/// The cells of a line that has exactly so many.
+/// Splits a line into exactly `N` cells.
 fn cells<const N: usize>(line: &str) -> Option<[&str; N]> {
     let mut cells = line.split(',');
     let mut found = [""; N];
@@ -159,7 +159,7 @@ fn cells<const N: usize>(line: &str) -> Option<[&str; N]> {
     cells.next().is_none().then_some(found)
 }
 
-/// A text that can be an id; then it needs no quotes in a file.
+/// Validates an id. Valid ids never need CSV quoting.
 fn id(text: &str) -> Option<String> {
     let is_id =
         (1..=ID_MAX).contains(&text.len()) && text.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'));
@@ -170,17 +170,17 @@ fn optional_id(text: &str) -> Option<Option<String>> {
     if text.is_empty() { Some(None) } else { id(text).map(Some) }
 }
 
-/// How far a review may lie ahead of the clock before it is taken for one by a clock that was wrong.
+/// Maximum time by which a review may lie in the future before it is attributed to a wrong clock.
 const AHEAD_MS_MAX: u64 = DAY_MS as u64;
 
 impl Moment {
-    /// The day of a review. Where it does not say how far ahead the clock was, the present one has to do.
+    /// Returns a review's local day, using the current UTC offset if it recorded none.
     pub fn day_of(self, review: &Review) -> Day {
         Moment { at: review.at, zone_min: review.zone_min.unwrap_or(self.zone_min) }.day()
     }
 
-    /// Whether a review lies so far ahead that the clock must have been wrong, then or now. It counts when its time
-    /// comes: until then the card is asked as if it had not been, which costs one more answer, not the card.
+    /// Returns whether a review is so far in the future that the clock was wrong, then or now. It is ignored until its
+    /// time comes, which costs one extra answer rather than hiding the card.
     pub fn is_before(self, review: &Review) -> bool {
         review.at > self.at.saturating_add(AHEAD_MS_MAX)
     }

@@ -1,8 +1,9 @@
-//! The reviews, the pace, and their text form.
+//! The review log and study settings, their text format, and how two copies are merged.
 //!
-//! Two progresses are joined by keeping what is in either. Of the same review (the same card at the same moment) the
-//! one that prevails is kept, of the pace the latest, of too many reviews the latest: each is the larger of two in
-//! some order, so tabs and files can be joined in any order and as often as one likes, and come to the same.
+//! `Progress` is a state-based CRDT. Merging takes the union of the reviews. A conflict over one review (same card and
+//! time) is resolved by a fixed total order, the settings are last-write-wins, and above the size limit the newest
+//! reviews are kept. Each rule takes a maximum, so tabs and backups can be merged in any order and any number of times,
+//! and they converge.
 
 use std::fmt;
 
@@ -10,30 +11,30 @@ use super::review::{How, Review};
 use super::settings::Pace;
 use crate::platform::query::shortened;
 
-/// The most reviews that are kept; the oldest go first.
+/// Maximum number of reviews. The oldest are dropped first.
 pub const REVIEWS_MAX: usize = 40_000;
 
 const FORMAT: &str = "faultline-progress";
 const VERSION: u32 = 2;
 const HEADER_1: &str = "card,at,correct,misconception";
-/// Above a file of [`REVIEWS_MAX`] reviews, be their ids as long as they may.
+/// Maximum text size in bytes. It fits [`REVIEWS_MAX`] reviews with ids of maximum length.
 const TEXT_MAX: usize = 12_000_000;
 
-/// All reviews, in order of time, and the pace.
+/// All reviews in time order, and the study settings.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Progress {
     reviews: Vec<Review>,
     pub pace: Pace,
 }
 
-/// Why a text is no progress file.
+/// The reason that a text could not be parsed as progress.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ProgressError {
-    /// It is a file of something else.
+    /// Not a progress file. Holds the start of its first line.
     OtherFormat(String),
-    /// A later version of Faultline wrote it.
+    /// Written in this newer format version.
     TooNew(u32),
-    /// It is longer than every real one, in bytes.
+    /// Larger than any real file. Holds its size in bytes.
     TooLong(usize),
 }
 
@@ -56,27 +57,27 @@ impl fmt::Display for ProgressError {
     }
 }
 
-/// What an import changed.
+/// The outcome of a merge.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Imported {
-    /// Reviews that were new.
+    /// Number of reviews that were new.
     pub n_added: usize,
-    /// Reviews that were there already.
+    /// Number of reviews that were already present.
     pub n_known: usize,
 }
 
 impl Progress {
-    /// Nothing but a pace.
+    /// Creates a progress with these settings and no reviews.
     pub fn with(pace: Pace) -> Progress {
         Progress { pace, ..Progress::default() }
     }
 
-    /// Reads a text as kept or exported, of this version or an earlier one, and gives the lines that cannot be read.
+    /// Parses a stored text or backup of this or an earlier version. Also returns the lines that could not be parsed.
     ///
-    /// Each line says for itself what it is, so that a damaged one costs no other, be it the first.
+    /// Each line is self-describing, so a corrupt line affects no other, even if it is the first.
     ///
     /// # Errors
-    /// [`ProgressError`]; nothing of such a text is used.
+    /// Returns a [`ProgressError`], in which case none of the text is used.
     pub fn parse(text: &str) -> Result<(Progress, String), ProgressError> {
         if text.len() > TEXT_MAX {
             return Err(ProgressError::TooLong(text.len()));
@@ -91,7 +92,7 @@ impl Progress {
             if let Some(review) = Review::parse(line).or_else(|| Review::parse_version_1(line)) {
                 progress.add(&review);
             } else if let Some(pace) = Pace::parse(line) {
-                // Two files in one text have two of them.
+                // Concatenated files have several settings lines. The latest wins.
                 progress.pace = if pace.at < progress.pace.at { progress.pace } else { pace };
             } else {
                 damaged += line;
@@ -105,7 +106,7 @@ impl Progress {
         Ok((progress, damaged))
     }
 
-    /// The text to keep or to export.
+    /// Serialises the progress for storage or a backup.
     pub fn to_text(&self) -> String {
         let mut text = format!("{FORMAT},{VERSION}\n");
         if self.pace != Pace::default() {
@@ -119,25 +120,25 @@ impl Progress {
         text
     }
 
-    /// All reviews, in order of time, also those that were taken back.
+    /// Returns all reviews in time order, including undone ones.
     pub fn reviews(&self) -> &[Review] {
         &self.reviews
     }
 
-    /// Adds reviews that are not there yet: another tab, another device, one more card.
+    /// Merges in reviews, skipping duplicates.
     pub fn merge(&mut self, reviews: &[Review]) -> Imported {
         let n_added = reviews.iter().map(|review| usize::from(self.add(review))).sum();
         self.forget_oldest();
         Imported { n_added, n_known: reviews.len() - n_added }
     }
 
-    /// Adds all that another progress holds.
+    /// Merges in another progress: its reviews and its settings.
     pub fn join(&mut self, other: &Progress) -> Imported {
         self.pace = self.pace.max(other.pace);
         self.merge(&other.reviews)
     }
 
-    /// Adds a review; whether it is a new one.
+    /// Inserts a review and returns whether it was new.
     fn add(&mut self, review: &Review) -> bool {
         let key = (review.at, &review.card);
         match self.reviews.binary_search_by(|known| (known.at, &known.card).cmp(&key)) {
@@ -155,12 +156,13 @@ impl Progress {
         self.reviews.drain(..self.reviews.len().saturating_sub(REVIEWS_MAX));
     }
 
-    /// The latest review of a card.
+    /// Returns a card's latest review that was not undone.
     pub fn latest(&self, card: &str) -> Option<&Review> {
         self.reviews.iter().rev().find(|review| review.rating.is_some() && review.card == card)
     }
 
-    /// How well each card is known, in their order: in one pass, where cards and reviews are thousands.
+    /// Returns the mastery of each card, in the order given. Takes one pass over the log, since there can be thousands
+    /// of cards and reviews.
     pub fn standings(&self, cards: &[&str]) -> Vec<Standing> {
         let order = by_id(cards);
         let mut standings = vec![Standing::New; cards.len()];
@@ -173,7 +175,7 @@ impl Progress {
         standings
     }
 
-    /// How many of these cards were answered, and how many of them are known.
+    /// Counts how many of `cards` have been answered and how many are known.
     pub fn count<'a>(&self, cards: impl Iterator<Item = &'a str>) -> Counts {
         let cards: Vec<&str> = cards.collect();
         let standings = self.standings(&cards);
@@ -185,16 +187,16 @@ impl Progress {
     }
 }
 
-/// How well a card is known.
+/// A card's mastery level.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Standing {
-    /// It was never answered.
+    /// Never answered.
     New,
     /// The last answer was wrong.
     Missed,
-    /// The last answer was right, and could have been a lucky guess.
+    /// The last answer was right, but could have been a guess.
     Once,
-    /// Right twice in a row, or once where nothing could be guessed.
+    /// Right twice in a row, or once on a card that cannot be guessed.
     Known,
 }
 
@@ -209,13 +211,13 @@ impl Standing {
     }
 }
 
-/// Whether a line says nothing of its own: the format, the columns, or nothing at all.
+/// Returns whether a line carries no data: a format line, a header row or a blank line.
 fn is_head(line: &str) -> bool {
     let line = line.trim();
     line.is_empty() || line.starts_with(FORMAT) || line == Review::HEADER || line == HEADER_1
 }
 
-/// The places of ids in the order of the ids.
+/// Returns the indices that sort `ids` (an argsort).
 pub fn by_id(ids: &[&str]) -> Vec<usize> {
     let mut order: Vec<usize> = Vec::with_capacity(ids.len());
     for at in 0..ids.len() {
@@ -225,12 +227,12 @@ pub fn by_id(ids: &[&str]) -> Vec<usize> {
     order
 }
 
-/// How far a student is with some cards.
+/// Totals of the student's progress on a set of cards.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Counts {
     pub n_cards: usize,
     pub n_answered: usize,
-    /// Not by a lucky guess alone.
+    /// Excludes cards whose only right answer could have been a guess.
     pub n_known: usize,
 }
 
@@ -265,7 +267,7 @@ mod tests {
     fn a_damaged_line_costs_itself() {
         let head = "faultline-progress,2\nsettings,5,retention=85,new=20\ncard,at,rating,how,misconception,zone";
         let whole = format!("{head}\na,1,good,,,\nb,2,again,,,\nc,3,easy,,,\n");
-        // What is changed, how many reviews are read, and what is left.
+        // (text to replace, replacement, reviews parsed, corrupt lines)
         for (from, to, n, left) in [
             ("", "", 3, ""),
             ("c,3,easy,,,\n", "c,3,easy,,,\n\n", 3, ""),
@@ -365,7 +367,7 @@ mod tests {
         assert!((line.len() + 1) * REVIEWS_MAX + 200 <= TEXT_MAX);
     }
 
-    /// Few cards and moments, so that the same review is often said in two ways.
+    /// Generates progress from few cards and times, so that reviews often conflict.
     fn a_progress() -> impl Strategy<Value = Progress> {
         let cell = |values: &'static [&'static str]| select(values);
         let line = (

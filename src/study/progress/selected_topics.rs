@@ -1,43 +1,43 @@
-//! Which topics a student learns: those of the exam. None means all.
+//! Persists which topics the student is studying, usually those of their exam. An empty selection means all.
 //!
-//! They stand under a key of their own. A line of the progress would be set aside by an earlier release, which reads
-//! the same storage from a tab that was never closed, or as the copy for times without a network. In an exported file
-//! they are a line that such a release passes over.
+//! The selection has its own storage key. An earlier release may share the storage, from a tab that was never closed or
+//! from the offline cache, and it would quarantine an unknown line in the progress text. In a backup file the selection
+//! is a line that such releases skip.
 
 use super::storage::Storage;
 use crate::platform::browser::storage::StorageError;
 
 const KEY: &str = "faultline.progress.topics";
-/// How the line of a file begins.
+/// Prefix of the line in a backup file.
 const START: &str = "faultline-progress-topics,";
 
-/// The ids of the topics, in teaching order.
+/// Topic ids, in teaching order.
 pub type Aim = Vec<String>;
 
-/// What is kept; none where the browser keeps nothing.
+/// Loads the selection. Fails if storage is blocked.
 pub fn read(storage: &dyn Storage) -> Result<Aim, StorageError> {
     Ok(storage.read(KEY)?.map_or_else(Aim::new, |text| parse(&text)))
 }
 
-/// Keeps the topics.
+/// Saves the selection.
 ///
 /// # Errors
-/// [`StorageError`]
+/// Fails if storage is blocked or full.
 pub fn keep(storage: &dyn Storage, aim: &Aim) -> Result<(), StorageError> {
     if aim.is_empty() { storage.remove(KEY) } else { storage.write(KEY, &aim.join(",")) }
 }
 
-/// The line of a file; nothing for all topics.
+/// Formats the line for a backup file. It is empty if all topics are selected.
 pub fn to_line(aim: &Aim) -> String {
     if aim.is_empty() { String::new() } else { format!("{START}{}\n", aim.join(",")) }
 }
 
-/// The topics that a file names.
+/// Reads the selection from a backup file.
 pub fn in_file(text: &str) -> Option<Aim> {
     text.lines().find_map(|line| line.strip_prefix(START)).map(parse).filter(|aim| !aim.is_empty())
 }
 
-/// Whatever is no id is passed over: it would name no topic.
+/// Parses comma-separated ids. Invalid ones are skipped, since they cannot name a topic.
 fn parse(text: &str) -> Aim {
     let is_id = |id: &&str| !id.is_empty() && id.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
     text.trim_end().split(',').filter(is_id).map(str::to_owned).collect()
@@ -58,7 +58,7 @@ mod tests {
         assert_eq!(read(&disk.view()), Ok(aim.clone()));
         let file = Progress::default().to_text() + &to_line(&aim);
         assert_eq!(in_file(&file), Some(aim));
-        // A release that does not know the line takes it for a part of the head.
+        // A release that does not know the line skips it as a header.
         let (progress, damaged) = Progress::parse(&file).expect("a progress");
         assert_eq!((progress, damaged.as_str()), (Progress::default(), ""));
         keep(&disk.view(), &Aim::new()).expect("nothing is to be written");

@@ -1,20 +1,22 @@
-//! The pace at which a student wants to study: how much to remember, how much new a day, and for which exam. It is a
-//! line of the progress text; the exam stands there only if there is one, as in `…,new=10,exam=2027-02-01`.
+//! Study settings: desired retention, new cards per day and exam date.
+//!
+//! They are stored as one line of the progress text. The exam date is written only if set, as in
+//! `…,new=10,exam=2027-02-01`.
 
 use std::fmt;
 
 use crate::platform::local_date::Day;
 
-/// How a student wants to study, and when that was chosen: the latest choice holds.
+/// The student's study settings, with a timestamp for last-write-wins merging.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Pace {
-    /// Milliseconds since 1970; 0 if nothing was chosen.
+    /// Time of the last change as Unix milliseconds, or 0 if never changed.
     pub at: u64,
-    /// How likely a card should still be known when it comes again, in per cent: [`Pace::RETENTION_PERCENT`].
+    /// Desired probability of recall when a card is due, within [`StudySettings::RETENTION_PERCENT`].
     pub retention_percent: u8,
-    /// How many cards to see for the first time on one day: at most [`Pace::NEW_A_DAY_MAX`].
+    /// Daily limit on new cards, at most [`StudySettings::NEW_PER_DAY_MAX`].
     pub new_a_day: u16,
-    /// The day of an exam before which every card is to be seen. Until then it says how many are new on a day.
+    /// Exam date, before which every card should be seen. Until then it determines the number of new cards per day.
     pub exam: Option<Day>,
 }
 
@@ -25,14 +27,15 @@ impl Default for Pace {
 }
 
 impl Pace {
-    /// Below, most cards are forgotten between two reviews; above, the reviews come every other day.
+    /// Valid desired retention. Below it, too many cards are forgotten between reviews. Above it, reviews come every
+    /// other day.
     pub const RETENTION_PERCENT: std::ops::RangeInclusive<u8> = 80..=97;
-    /// More than anybody reads on one day.
+    /// Upper limit on new cards per day, far above a realistic workload.
     pub const NEW_A_DAY_MAX: u16 = 200;
-    /// How the line begins, which tells it from the others.
+    /// Prefix that identifies the settings line.
     pub(super) const START: &str = "settings,";
 
-    /// Reads the line.
+    /// Parses the settings line.
     pub(super) fn parse(line: &str) -> Option<Pace> {
         let mut cells = line.strip_prefix(Pace::START)?.split(',');
         let at = cells.next()?.parse().ok()?;

@@ -1,38 +1,45 @@
-//! A text under a key of the browser's storage, and what becomes of what cannot be read.
+//! Versioned documents in localStorage, with quarantine for corrupt data.
+//!
+//! Reviews, user decks and the exam in progress are each stored as one line-based text, under keys like these:
 //!
 //! ```text
-//! faultline.progress          what is kept
-//! faultline.progress.v2       what is new, while a later version's text stands in the first place
-//! faultline.progress.aside    what could not be read, until somebody has dealt with it
-//! faultline.progress.damaged  a whole text that an earlier release set aside for one damaged line; also with .2 to .9
+//! faultline.progress          the document
+//! faultline.progress.v2       fallback for new data while the main key holds a newer format version
+//! faultline.progress.aside    quarantine: unreadable lines, until the student deals with them
+//! faultline.progress.damaged  a whole text that an earlier release quarantined for one bad line; also .2 to .9
 //! ```
 //!
-//! A text gives way only when all that it says is either read or set aside.
+//! The same rules apply to all three:
+//!
+//! - A text is overwritten only after everything in it has been parsed or quarantined.
+//! - While there is quarantined data, every page that asks cards shows a notice, until the student has viewed, saved or
+//!   discarded it.
+//! - A text written by a newer version is never modified. New data goes to the fallback key.
 
 use crate::platform::browser::storage::{self, StorageError};
 
-/// Texts under keys: the browser's storage, or one that a test makes full.
+/// A key-value store of strings: localStorage, or a fake in tests.
 pub trait Storage {
-    /// The text under a key.
+    /// Reads the value of a key.
     ///
     /// # Errors
     /// [`StorageError::Blocked`]
     fn read(&self, key: &str) -> Result<Option<String>, StorageError>;
 
-    /// Keeps a text under a key.
+    /// Writes the value of a key.
     ///
     /// # Errors
     /// [`StorageError`]
     fn write(&self, key: &str, text: &str) -> Result<(), StorageError>;
 
-    /// Forgets the text under a key.
+    /// Removes a key.
     ///
     /// # Errors
     /// [`StorageError::Blocked`]
     fn remove(&self, key: &str) -> Result<(), StorageError>;
 }
 
-/// The storage of the browser that shows the page.
+/// The browser's localStorage.
 pub struct Browser;
 
 impl Storage for Browser {
@@ -49,63 +56,63 @@ impl Storage for Browser {
     }
 }
 
-/// How well something is kept.
+/// The persistence state of a document.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Status {
-    /// Before the storage has been read.
+    /// Storage has not been read yet.
     Unread,
-    /// All of it is kept.
+    /// Everything is saved.
     Kept,
-    /// The browser keeps nothing, or has no room: what is new lives as long as the page.
+    /// Storage is blocked or full, so new data is lost when the page closes.
     OnlyThisPage(StorageError),
-    /// A later version of Faultline, which is named, wrote what was there. What is new is kept beside it.
+    /// The main key holds this newer format version. New data is saved under the fallback key.
     Beside(u32),
 }
 
-/// What is kept as one text, and where.
+/// The storage keys of one document.
 #[derive(Debug, PartialEq, Eq)]
 pub struct KeptText {
     pub key: &'static str,
-    /// Where it is kept while a later version's text stands under the key. It names the version of the format, so that
-    /// each version finds its own.
+    /// Key used while the main key holds a newer format. It includes the format version, so each version finds its own
+    /// data.
     pub beside: &'static str,
 }
 
-/// The answers.
+/// The review log.
 pub const PROGRESS: KeptText = KeptText { key: "faultline.progress", beside: "faultline.progress.v2" };
-/// The reader's own decks.
+/// The user's decks.
 pub const DECKS: KeptText = KeptText { key: "faultline.decks", beside: "faultline.decks.v1" };
-/// The exam under way.
+/// The exam in progress.
 pub const EXAM: KeptText = KeptText { key: "faultline.exam", beside: "faultline.exam.v1" };
 
-/// Every text that holds something of it, with its key.
+/// All stored texts of one document, as (key, text).
 pub type Texts = Vec<(String, String)>;
 
-/// What was found in the texts, besides what could be read.
+/// Problems found while loading a document.
 #[derive(Debug, Default)]
 pub struct Found {
-    /// The version of a text that is to be left alone.
+    /// Set if the main key holds a newer format version, which must not be overwritten.
     pub later: Option<u32>,
-    /// What could not be read.
+    /// The text that could not be parsed.
     pub damaged: String,
-    /// Keys whose texts are of no more use when all is written to its own place.
+    /// Keys to remove once their contents have been merged and saved.
     spent: Vec<String>,
 }
 
 impl Status {
-    /// Whether nothing would be lost with the page.
+    /// Returns whether all data would survive closing the page.
     pub fn is_kept(self) -> bool {
         matches!(self, Status::Kept | Status::Beside(_))
     }
 }
 
 impl Found {
-    /// Whether the texts are to be put in order, even if nothing is new.
+    /// Returns whether storage should be rewritten even if nothing has changed.
     pub fn is_untidy(&self) -> bool {
         !self.damaged.is_empty() || !self.spent.is_empty()
     }
 
-    /// How well something is kept that could, or could not, be written.
+    /// Returns the status that results from a write attempt.
     pub fn status(&self, written: Result<(), StorageError>) -> Status {
         match written {
             Ok(()) => self.later.map_or(Status::Kept, Status::Beside),
@@ -115,7 +122,7 @@ impl Found {
 }
 
 impl KeptText {
-    /// Looks at the storage.
+    /// Reads the document's main, fallback and legacy keys.
     ///
     /// # Errors
     /// [`StorageError::Blocked`]
@@ -131,8 +138,8 @@ impl KeptText {
         Ok(texts)
     }
 
-    /// Reads the texts. `read` takes in what it can of one and gives back the rest; of a later version's text it gives
-    /// the version.
+    /// Passes each text to `parse`, which loads what it can and returns the corrupt remainder, or fails with the
+    /// version of a newer format.
     pub fn take(&self, texts: &Texts, read: &mut dyn FnMut(&str) -> Result<String, u32>) -> Found {
         let mut found = Found::default();
         for (key, text) in texts {
@@ -144,7 +151,7 @@ impl KeptText {
                 }
                 Err(_) => text.clone(),
             };
-            // Two texts may have the same fault.
+            // Several texts may contain the same corrupt lines.
             if !found.damaged.contains(&damaged) {
                 found.damaged += &damaged;
             }
@@ -155,26 +162,26 @@ impl KeptText {
         found
     }
 
-    /// Sets aside what could not be read, and then writes `text`, which holds all else.
+    /// Quarantines the corrupt data, writes `text` and removes obsolete keys.
     ///
     /// # Errors
-    /// [`StorageError`]; what was there before is there still.
+    /// Returns a [`StorageError`]. No stored data is lost in that case.
     pub fn keep(&self, storage: &dyn Storage, found: &Found, text: &str) -> Result<(), StorageError> {
         self.set_aside(storage, &found.damaged)?;
         storage.write(if found.later.is_some() { self.beside } else { self.key }, text)?;
         found.spent.iter().try_for_each(|key| storage.remove(key))
     }
 
-    /// Where that is set aside which could not be read.
+    /// Returns the key under which corrupt data is quarantined.
     pub fn aside_key(&self) -> String {
         format!("{}.aside", self.key)
     }
 
-    /// Sets a text aside, behind what is there already.
+    /// Appends `text` to the quarantine.
     fn set_aside(&self, storage: &dyn Storage, text: &str) -> Result<(), StorageError> {
         let key = self.aside_key();
         let mut aside = storage.read(&key)?.unwrap_or_default();
-        // Two tabs may find the same.
+        // Another tab may have quarantined it already.
         if aside.contains(text) {
             return Ok(());
         }

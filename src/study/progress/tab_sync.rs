@@ -1,9 +1,9 @@
-//! The progress as one tab knows it, and how it is made equal to what the browser keeps. No clock and no component: a
-//! month with two tabs and a full storage is a test.
+//! Reconciles one tab's progress with localStorage. It has no clock or UI, so multi-tab and quota failures can be
+//! tested natively.
 //!
-//! A tab never writes less than is there. It reads first, joins, and writes what is more; where two tabs wrote at once,
-//! the one that is told of the other's text misses its own answers there and writes again. Only forgetting takes
-//! answers away: it leaves a mark, by which the other tabs tell it from a browser that cleared its data.
+//! Every write is a read-merge-write, so a tab never removes stored reviews. If two tabs write at once, the one that
+//! was overwritten is notified, finds its reviews missing and writes again. Only "Delete all progress" removes reviews.
+//! It leaves a marker, by which other tabs distinguish it from cleared site data.
 
 use std::rc::Rc;
 
@@ -11,25 +11,25 @@ use super::review_log::{Progress, ProgressError};
 use super::storage::{DECKS, EXAM, KeptText, PROGRESS, Status, Storage, Texts};
 use crate::platform::browser::storage::StorageError;
 
-/// When everything was forgotten last.
+/// Storage key for the time of the last "Delete all progress".
 const FORGOTTEN_KEY: &str = "faultline.progress.forgotten";
 
-/// What could not be read and nobody has dealt with yet, and of what.
+/// The quarantined text of each document that has any.
 pub type Aside = Vec<(&'static KeptText, String)>;
 
-/// What a tab knows.
+/// One tab's copy of the progress, and its last view of storage.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Kept {
     pub progress: Rc<Progress>,
     pub status: Rc<Status>,
     pub aside: Rc<Aside>,
-    /// What the storage held when it was last looked at: other texts are another tab's.
+    /// The storage contents as last read. A difference means that another tab has written.
     texts: Rc<Texts>,
     forgotten: Option<String>,
 }
 
 impl Kept {
-    /// Before the storage has been read.
+    /// Creates the state from before storage has been read.
     pub fn unread() -> Kept {
         Kept {
             progress: Rc::default(),
@@ -40,7 +40,7 @@ impl Kept {
         }
     }
 
-    /// With what the storage holds, and with more reviews and lines that could not be read.
+    /// Merges this state, storage and `added`, quarantines `corrupt`, and writes back if storage lacks anything.
     pub fn with(&self, storage: &dyn Storage, added: &Progress, damaged: &str) -> Kept {
         let mut progress = (*self.progress).clone();
         let (Ok(texts), Ok(forgotten)) = (PROGRESS.texts(storage), storage.read(FORGOTTEN_KEY)) else {
@@ -68,7 +68,7 @@ impl Kept {
         });
         found.damaged += damaged;
         progress.join(&stored);
-        // Where everything is gone, somebody may have cleared the browser's data: it comes back with an answer only.
+        // If storage is empty, the user may have cleared site data on purpose. Write back only after a new answer.
         let is_missing = progress != stored && (has_more || !is_kept || !texts.is_empty());
         let mut written = Ok(());
         if is_missing || found.is_untidy() {
@@ -83,7 +83,7 @@ impl Kept {
         }
     }
 
-    /// Without a review, a pace, or a text that could not be read. `now` tells this time from others.
+    /// Deletes all reviews, settings and quarantined lines. `now` distinguishes this deletion from earlier ones.
     pub fn forget(&self, storage: &dyn Storage, now: u64) -> Kept {
         for (key, _) in PROGRESS.texts(storage).unwrap_or_default() {
             let _ = storage.remove(&key);
@@ -93,7 +93,7 @@ impl Kept {
         Kept::unread().with(storage, &Progress::default(), "")
     }
 
-    /// Everything as a file: the progress, and what was set aside of it.
+    /// Serialises a backup: the progress followed by its quarantined lines.
     pub fn to_file(&self) -> String {
         let aside = self.aside.iter().find(|(of, _)| **of == PROGRESS).map_or("", |(_, text)| text);
         self.progress.to_text() + aside

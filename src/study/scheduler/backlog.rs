@@ -1,22 +1,22 @@
-//! Coming back after a break: what waits is spread over some days.
+//! Spreads the backlog of overdue cards over several days after a break.
 //!
 //! ```text
-//! 60 cards wait    20 today    14    13    13    then new ones again
+//! 60 cards overdue    20 today    14    13    13    then new cards resume
 //! ```
 //!
-//! When a card is due does not change. It only waits until its turn comes, and that does not count as missed.
+//! Due dates do not change. A postponed card just waits for its day, which does not count as a lapse.
 
 use crate::platform::local_date::Day;
 
-/// How many days without an answer are a break.
+/// Number of days without a review that count as a break.
 const BREAK: u32 = 5;
-/// As many as are asked in any case, and as many as one of those days brings at most.
+/// Maximum number of backlog cards per day. A backlog up to this size is not spread.
 pub const AT_ONCE: usize = 20;
-/// Over how many days the rest is spread, if it is not too much.
+/// Number of days over which the remainder is spread, if the daily maximum allows.
 const N_DAYS: u32 = 3;
 
-/// The day on which the student came back from the last break, by the days with answers in their order. Without an
-/// answer since, that is today.
+/// Returns the day on which the student came back from the latest break, given the review days in order. If there has
+/// been no review since the break, that is `today`.
 pub fn returned(days: impl Iterator<Item = Day>, today: Day) -> Option<Day> {
     let (mut last, mut back) = (None::<Day>, None);
     for day in days.filter(|day| *day <= today).chain([today]) {
@@ -28,7 +28,7 @@ pub fn returned(days: impl Iterator<Item = Day>, today: Day) -> Option<Day> {
     back
 }
 
-/// How many of the cards that wait are for a day, so many days after the return.
+/// Returns how many backlog cards to review on the day `n_days_since` days after the return.
 pub fn part(n_waiting: usize, n_days_since: u32) -> usize {
     if n_days_since == 0 {
         return n_waiting.min(AT_ONCE);

@@ -1,4 +1,4 @@
-//! The days around today: what was done on those before, and what those after will bring.
+//! The daily quota of new cards, the forecast of future reviews, and the history of past ones.
 
 use super::backlog;
 use super::fsrs_state::Memory;
@@ -6,13 +6,13 @@ use super::schedule::Schedule;
 use crate::platform::local_date::{Day, Moment};
 use crate::study::progress::{Pace, Progress};
 
-/// No more cards are new on a day before an exam.
+/// Maximum number of new cards per day before an exam.
 const BEFORE_EXAM_MAX: usize = 40;
 
-/// How many cards are new on a day that begins with so many unseen ones.
+/// Returns the quota of new cards for a day that starts with `n_unseen` unseen cards.
 ///
-/// An exam is planned backwards: the last tenth of the time is for what was seen already. Counted anew each day, this
-/// takes in what was left out on a day. Nobody reads more than forty a day, so that too many cards do not all come.
+/// With an exam date, the unseen cards are spread over the remaining days, keeping the last tenth for review. The quota
+/// is recomputed daily, so it absorbs skipped days. It is capped at forty, even if some cards then remain unseen.
 pub fn new_on(pace: Pace, day: Day, n_unseen: usize) -> usize {
     match pace.exam.map_or(0, |exam| exam.since(day)) as usize {
         0 => pace.new_a_day.into(),
@@ -20,7 +20,7 @@ pub fn new_on(pace: Pace, day: Day, n_unseen: usize) -> usize {
     }
 }
 
-/// Whether more cards are to be seen in so many days than anybody reads.
+/// Returns whether seeing `n_unseen` cards in `n_days` would exceed the daily cap.
 pub fn is_too_much(n_unseen: usize, n_days: u32) -> bool {
     a_day(n_unseen, n_days.max(1) as usize) > BEFORE_EXAM_MAX
 }
@@ -30,20 +30,20 @@ fn a_day(n_unseen: usize, n_days: usize) -> usize {
 }
 
 impl Schedule<'_> {
-    /// How many cards were seen, and how many there are.
+    /// Returns (cards seen, total cards).
     pub fn n_seen(&self) -> (usize, usize) {
         (self.memories().count(), self.cards.len())
     }
 
-    /// Whether there is an exam, and too little time to see every card before it.
+    /// Returns whether the exam is too soon to see every card before it.
     pub fn is_exam_too_near(&self) -> bool {
         let (n_seen, n_cards) = self.n_seen();
         let n_days = self.pace.exam.map_or(0, |exam| exam.since(self.today));
         n_days > 0 && is_too_much(n_cards - n_seen + self.n_started(), n_days)
     }
 
-    /// What each of the next days brings, today first, if the student answers all of it and knows it: how many cards
-    /// that were seen before, and how many new ones.
+    /// Forecasts [reviews, new cards] for each of `n_days`, starting today. Assumes that the student answers every card
+    /// and rates it Good.
     pub fn forecast(&self, n_days: u32) -> Vec<[usize; 2]> {
         let of = |is_waiting| {
             let cards = self.cards.iter().filter(move |(id, _)| self.waiting.contains(id) == is_waiting);
@@ -80,7 +80,7 @@ impl Schedule<'_> {
     }
 }
 
-/// How many reviews there were on each of the days up to today, the oldest day first.
+/// Counts the reviews on each of the last `n_days`, oldest first and ending today.
 pub fn reviews_a_day(progress: &Progress, now: Moment, n_days: usize) -> Vec<usize> {
     let today = now.day();
     let mut counts = vec![0; n_days];
@@ -111,11 +111,11 @@ mod tests {
     fn the_forecast_has_what_is_due_and_what_the_pace_makes_new() {
         let progress = progress("f 97.9 good, e 100.9 good, d 100.9 again, c 60.9 hard");
         let schedule = Schedule::new(CARDS.into_iter(), &progress, noon(100));
-        // Two were new today, which is the pace; the last two are new tomorrow, and come again two days later.
+        // Two cards were new today, which fills the quota. The last two are new tomorrow and due two days later.
         assert_eq!(schedule.forecast(4), [[3, 0], [1, 2], [1, 0], [3, 0]]);
     }
 
-    /// How many of so many cards are new on each day until an exam, if the student keeps to the plan but for some days.
+    /// Returns the new cards on each day before an exam, for a student who follows the plan except on days off.
     fn until_exam(mut n_unseen: usize, n_days: i64, is_off: fn(i64) -> bool) -> Vec<usize> {
         let pace = Pace { exam: Some(Day(n_days)), ..Pace::default() };
         let day = |day| {
@@ -136,9 +136,9 @@ mod tests {
                 assert!(last * 8 <= n_cards, "{last} of {n_cards} in the last eighth of the days: {new:?}");
             }
         }
-        // What nobody could read does not come; the plan says so.
+        // The daily cap holds even if cards remain unseen.
         assert!(until_exam(600, 7, |_| false).iter().all(|n_new| *n_new == BEFORE_EXAM_MAX));
-        // On the day of the exam and after it, the usual pace holds.
+        // From the day of the exam, the normal quota applies.
         assert_eq!(new_on(Pace { exam: Some(Day(5)), ..Pace::default() }, Day(5), 300), 10);
     }
 }

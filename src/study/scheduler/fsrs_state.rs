@@ -1,14 +1,14 @@
-//! The memory of one card, replayed from its reviews, and what each answer would make of it.
+//! A card's FSRS memory state, replayed from its reviews, and the intervals that follow from it.
 
 use fsrs::{DEFAULT_PARAMETERS, FSRS, FSRSItem, FSRSReview, MemoryState};
 
 use crate::platform::local_date::Day;
 use crate::study::progress::Rating;
 
-/// No card stays away for longer, in days.
+/// Maximum review interval, in days.
 const INTERVAL_MAX: f32 = 36_500.0;
 
-/// What is known of a card's place in the student's mind.
+/// A card's FSRS state (stability and difficulty) and its review dates.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Memory {
     state: MemoryState,
@@ -16,13 +16,13 @@ pub struct Memory {
     pub first: Day,
     /// The day of the latest review.
     pub last: Day,
-    /// The moment of the latest review, in milliseconds since 1970.
+    /// Time of the latest review as Unix milliseconds.
     pub last_at: u64,
-    /// Whether the card was not known then.
+    /// Whether the latest rating was Again.
     pub is_again: bool,
 }
 
-/// One review, as far as the memory depends on it.
+/// The parts of a review that FSRS needs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Step {
     pub day: Day,
@@ -30,25 +30,25 @@ pub struct Step {
     pub rating: Rating,
 }
 
-/// Plans reviews so that cards are known with a given chance when they come.
+/// Computes review intervals for a desired retention.
 pub struct Scheduler {
     fsrs: FSRS,
     retention: f32,
 }
 
 impl Scheduler {
-    /// A scheduler for a retention in per cent: [`crate::store::Pace::RETENTION_PERCENT`].
+    /// Creates a scheduler for a desired retention within [`crate::study::progress::StudySettings::RETENTION_PERCENT`].
     pub fn new(retention_percent: u8) -> Scheduler {
         let Ok(fsrs) = FSRS::new(&DEFAULT_PARAMETERS) else { unreachable!("the crate's own parameters are valid") };
         Scheduler { fsrs, retention: f32::from(retention_percent) / 100.0 }
     }
 
-    /// What reviews, in order of time, make of a card; `None` without any.
+    /// Replays a card's reviews, in time order, into its memory state. Returns `None` if there are none.
     pub fn replay(&self, steps: &[Step]) -> Option<Memory> {
         let (first, last) = (steps.first()?, steps.last()?);
         let mut day = first.day;
         let review = |step: &Step| {
-            // No day is counted backwards, whatever clocks and travels did.
+            // Days never run backwards, despite clock changes and travel between time zones.
             let delta_t = step.day.since(day);
             day = day.max(step.day);
             FSRSReview { rating: step.rating as u32 + 1, delta_t }
@@ -58,12 +58,12 @@ impl Scheduler {
         Some(Memory { state, first: first.day, last: day, last_at: last.at, is_again: last.rating == Rating::Again })
     }
 
-    /// The day on which the card is due: at once if it was not known.
+    /// Returns the card's due day. After Again it is due the same day.
     pub fn due(&self, memory: &Memory) -> Day {
         memory.last.plus(if memory.is_again { 0 } else { self.interval(memory.state.stability) })
     }
 
-    /// After how many days the card would come again, by each rating from the worst.
+    /// Returns the next interval in days for each rating, from Again to Easy.
     pub fn intervals(&self, memory: Option<&Memory>, today: Day) -> [u32; 4] {
         let elapsed = memory.map_or(0, |memory| today.since(memory.last));
         let Ok(next) = self.fsrs.next_states(memory.map(|memory| memory.state), self.retention, elapsed) else {
@@ -72,7 +72,7 @@ impl Scheduler {
         [0, self.days(next.hard.interval), self.days(next.good.interval), self.days(next.easy.interval)]
     }
 
-    /// What a card's memory becomes if it is asked on a day and known.
+    /// Returns the memory state after a Good review on day `on`.
     pub fn known(&self, memory: Option<&Memory>, on: Day) -> Option<Memory> {
         let elapsed = memory.map_or(0, |memory| on.since(memory.last));
         let next = self.fsrs.next_states(memory.map(|memory| memory.state), self.retention, elapsed).ok()?;
@@ -84,7 +84,7 @@ impl Scheduler {
         self.days(self.fsrs.next_interval(Some(stability), self.retention, 0))
     }
 
-    /// Whole days, at least one.
+    /// Rounds an interval to whole days, at least one.
     fn days(&self, interval: f32) -> u32 {
         interval.round().clamp(1.0, INTERVAL_MAX) as u32
     }
@@ -92,7 +92,7 @@ impl Scheduler {
 
 #[cfg(test)]
 impl Memory {
-    /// The predicted chance that the card is known on a day, by which simulated students answer.
+    /// Returns the predicted probability of recall on day `on`, for simulated students.
     pub fn recall(&self, on: Day) -> f32 {
         fsrs::current_retrievability(self.state, on.since(self.last) as f32, fsrs::FSRS6_DEFAULT_DECAY)
     }
@@ -103,7 +103,7 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    /// `again 0, good 3`: ratings, each with the days since the one before.
+    /// Parses a history such as `again 0, good 3`: each rating with the days since the previous one.
     fn steps(text: &str) -> Vec<Step> {
         let mut day = Day(20_000);
         let step = |(at, text): (usize, &str)| {
@@ -120,7 +120,7 @@ mod tests {
         Scheduler::new(90).replay(&steps(text)).expect("some reviews")
     }
 
-    /// `fsrs-rs` holds its own results against these.
+    /// The expected values come from the tests of `fsrs-rs`.
     #[test]
     fn memories_are_those_that_the_crate_promises() {
         let MemoryState { stability, difficulty } = memory("again 0, good 0, good 1, good 3, good 8, good 21").state;
@@ -135,7 +135,7 @@ mod tests {
         }
     }
 
-    /// `specs/fsrs.spec.js` holds the same table against `ts-fsrs`.
+    /// `specs/fsrs.spec.js` checks the same table against `ts-fsrs`.
     #[test]
     fn memories_and_intervals_are_those_of_ts_fsrs() {
         let is_near = |ours: f32, theirs: f32| (ours - theirs).abs() <= 2e-4 * theirs.abs() + 1e-5;
@@ -147,7 +147,7 @@ mod tests {
             assert!(is_near(state.stability, numbers[0]) && is_near(state.difficulty, numbers[1]), "{line}: {state:?}");
             for (at, retention_percent) in [80, 90, 97].into_iter().enumerate() {
                 let ours = Scheduler::new(retention_percent).interval(state.stability) as f32;
-                // A whole day where one rounds up and the other down.
+                // Allow one day for rounding differences.
                 assert!((ours - numbers[at + 2]).abs() <= 1.0 + 2e-4 * ours, "{line}: {ours} at {retention_percent} %");
             }
             n_lines += 1;

@@ -1,24 +1,23 @@
-//! When to ask a card again: spaced repetition, computed from the reviews.
+//! Spaced repetition scheduling with FSRS, computed from the review log.
 //!
-//! The scheduler is FSRS-6 (the crate `fsrs`, with its default parameters). A card's memory has a *stability*, the days
-//! after which it is still known with a chance of 90 %, and a *difficulty* from 1 to 10; each review moves both. A card
-//! is due on the day on which the predicted chance of recall falls to the retention that the student asks for.
+//! The algorithm is FSRS-6 (the `fsrs` crate, with its default parameters). A card's memory state has a *stability*, the
+//! number of days after which the probability of recall falls to 90%, and a *difficulty* from 1 to 10. Each review updates
+//! both. A card is due on the day its predicted recall falls to the student's desired retention.
 //!
-//! As with a run, inputs are the state: memories are replayed from the reviews and never kept, so that two devices
-//! whose reviews were joined agree, and a review that is taken back leaves no trace.
+//! Memory states are replayed from the reviews and never stored. So two devices agree once their logs are merged, and an
+//! undone review leaves no trace.
 //!
 //! ```text
-//! reviews ──replay──▶ memory of a card ──▶ schedule at a moment ──▶ plan for today, forecast
+//! reviews ──replay──▶ CardMemory ──▶ Schedule at a point in time ──▶ DailyPlan, forecast
 //! ```
 //!
-//! A day is a day of the student: it starts at four in the morning by the clock on the wall, as it was at each review.
+//! A study day starts at 04:00 local time, using the UTC offset recorded with each review.
 //!
-//! After a break, what waits is spread over some days (`back`), and no card is new until that is done. New cards come
-//! from several topics in turn (`order`).
+//! After a break, overdue cards are spread over several days (`backlog`), and no new cards are introduced until they are
+//! done. New cards are interleaved across topics (`new_card_order`).
 //!
-//! Left out: learning steps in minutes (a card that was not known comes again at the end of the day's queue),
-//! parameters fitted to the student (they need hundreds of reviews), and random spreading of due days, which would make
-//! two devices disagree.
+//! Not implemented: learning steps in minutes (a missed card goes to the end of the day's queue instead), parameter
+//! optimisation per student (it needs hundreds of reviews), and interval fuzz, which would make two devices disagree.
 
 mod backlog;
 pub mod forecast;

@@ -1,10 +1,9 @@
-//! In which order cards are new: some of each topic in turn, so that a few days touch the whole course.
+//! Interleaves new cards across topics, so that the first few days touch the whole course.
 
-/// How many cards of a topic follow each other. They often build on one another.
+/// Number of consecutive cards from one topic. Neighbouring cards often build on each other.
 const AT_ONCE: usize = 3;
 
-/// The cards of several topics, each in the order of its topic: three of the first topic, three of the second, and so
-/// on, then the next three of the first.
+/// Interleaves the topics' cards round-robin in batches of three, keeping the order within each topic.
 pub fn in_turn<'a>(topics: &[&[&'a str]]) -> Vec<&'a str> {
     let n_rounds = topics.iter().map(|cards| cards.len().div_ceil(AT_ONCE)).max().unwrap_or_default();
     let round = |nth: usize| topics.iter().flat_map(move |cards| cards.iter().skip(nth * AT_ONCE).take(AT_ONCE));

@@ -1,4 +1,4 @@
-//! All cards at a moment: what to ask today, and what there is for a student who wants more.
+//! The review schedule at a point in time, and today's queue derived from it.
 
 use super::backlog::{self, AT_ONCE};
 use super::forecast::new_on;
@@ -6,65 +6,65 @@ use super::fsrs_state::{Memory, Scheduler, Step};
 use crate::platform::local_date::{Day, Moment};
 use crate::study::progress::{Pace, Progress, Rating, by_id};
 
-/// The cards with their memories, at a moment.
+/// All cards with their memory states at a point in time.
 pub struct Schedule<'a> {
     pub(super) scheduler: Scheduler,
     pub pace: Pace,
-    /// How many cards may be new today; more than on another day if the student asks for more.
+    /// Today's quota of new cards, which the student can raise.
     pub new_today: usize,
     pub today: Day,
-    /// In the order in which they are to be new.
+    /// The cards in the order they are introduced. Unseen ones have no memory state.
     pub(super) cards: Vec<(&'a str, Option<Memory>)>,
-    /// Cards that have waited since a break, in the order in which they come.
+    /// Cards overdue since a break, in the order they will be asked.
     pub(super) waiting: Vec<&'a str>,
-    /// How many of them are for today.
+    /// Number of backlog cards scheduled for today.
     pub(super) n_waiting_today: usize,
-    /// The day of the return, as long as there is something to catch up on: until then no card is new.
+    /// The day of return from a break, while a backlog remains. No new cards are introduced until it is cleared.
     pub back: Option<Day>,
-    /// The cards that were not known at some try today.
+    /// Cards rated Again at least once today.
     missed: Vec<&'a str>,
 }
 
-/// What to ask today.
+/// Today's queue and its statistics.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Plan<'a> {
-    /// First what is due, the longest first; then new cards in their order; then what was not known today.
+    /// Due cards (most overdue first), then new cards in order, then cards missed today.
     pub queue: Vec<&'a str>,
-    /// Of them, those seen before today or not known today.
+    /// Number of reviews in the queue, including cards missed today.
     pub n_due: usize,
-    /// Of them, those never seen.
+    /// Number of new cards in the queue.
     pub n_new: usize,
-    /// After how many days something comes that is not for today, and how many cards are due then.
+    /// Days until the next non-empty queue after today, and the number of reviews due then.
     pub next: Option<(u32, usize)>,
-    /// How many cards were answered today.
+    /// Number of cards answered today.
     pub n_done: usize,
-    /// How many cards wait since a break, and come on the next days.
+    /// Number of backlog cards postponed to later days.
     pub n_waiting: usize,
-    /// How many cards were seen for the first time today, of all and not only of those that are meant.
+    /// Number of cards first seen today, across all topics regardless of the filter.
     n_started: usize,
-    /// How many cards were never seen and are not for today.
+    /// Number of unseen cards that are not in today's queue.
     pub n_unseen: usize,
-    /// The cards that were not known at some try today.
+    /// Cards rated Again at least once today.
     pub missed: Vec<&'a str>,
 }
 
 impl Plan<'_> {
-    /// How many cards "more" are, at most.
+    /// Maximum number of extra new cards per request.
     const MORE: usize = 10;
 
-    /// How many new cards there are for a student who wants more than the day's.
+    /// Returns how many extra new cards can be offered.
     pub fn n_more(&self) -> usize {
         self.n_unseen.min(Plan::MORE)
     }
 
-    /// How many cards may then be new today: for [`Schedule::allowing`].
+    /// Returns the raised quota to pass to [`Schedule::with_quota`].
     pub fn with_more(&self) -> usize {
         self.n_started + Plan::MORE
     }
 }
 
 impl<'a> Schedule<'a> {
-    /// The cards, in the order in which they are to be new, as the reviews left them.
+    /// Replays the review log for `cards`, given in the order they are introduced.
     pub fn new(cards: impl Iterator<Item = &'a str>, progress: &Progress, now: Moment) -> Schedule<'a> {
         let (pace, today) = (progress.pace, now.day());
         let scheduler = Scheduler::new(pace.retention_percent);
@@ -96,7 +96,7 @@ impl<'a> Schedule<'a> {
         schedule
     }
 
-    /// Spreads what waited at the return over some days.
+    /// Spreads the cards that were overdue at the return over several days.
     fn catch_up(&mut self, back: Day, late: Vec<Late<'a>>) {
         let n_done = late.iter().filter(|late| late.answered == Some(self.today)).count();
         let waiting: Vec<&str> = late.iter().filter(|late| late.answered.is_none()).map(|late| late.id).collect();
@@ -107,23 +107,23 @@ impl<'a> Schedule<'a> {
         }
     }
 
-    /// The memories of the cards that were seen.
+    /// Iterates over the memory states of the cards that have been seen.
     pub(super) fn memories(&self) -> impl Iterator<Item = &Memory> {
         self.cards.iter().filter_map(|(_, memory)| memory.as_ref())
     }
 
-    /// How many cards were seen for the first time today.
+    /// Counts the cards first seen today.
     pub(super) fn n_started(&self) -> usize {
         self.memories().filter(|memory| memory.first == self.today).count()
     }
 
-    /// Lets so many cards be new today, if the pace has fewer.
+    /// Raises today's quota of new cards to at least `n_today`.
     #[must_use]
     pub fn allowing(self, n_today: usize) -> Schedule<'a> {
         Schedule { new_today: self.new_today.max(n_today), ..self }
     }
 
-    /// What to ask today of the cards that are meant. New cards are counted over all.
+    /// Builds today's queue from the cards that pass `filter`. The quota of new cards is shared by all cards.
     pub fn plan(&self, is_meant: impl Fn(&str) -> bool) -> Plan<'a> {
         let n_started = self.n_started();
         let mut n_new_left = self.new_today.saturating_sub(n_started);
@@ -162,21 +162,21 @@ impl<'a> Schedule<'a> {
         plan
     }
 
-    /// After how many days a card would come again, by each rating from the worst.
+    /// Returns a card's next interval in days for each rating, from Again to Easy.
     pub fn intervals(&self, card: &str) -> [u32; 4] {
         let memory = self.cards.iter().find(|(id, _)| *id == card).and_then(|(_, memory)| memory.as_ref());
         self.scheduler.intervals(memory, self.today)
     }
 }
 
-/// A card that was due when its student came back.
+/// A card that was due when the student returned from a break.
 struct Late<'a> {
     id: &'a str,
-    /// The day of the first answer since.
+    /// The day of its first review since then.
     answered: Option<Day>,
 }
 
-/// The cards that were due on the day of a return, the longest first.
+/// Lists the cards that were due on the day of return, most overdue first.
 fn late<'a>(scheduler: &Scheduler, ids: &[&'a str], histories: &[Vec<Step>], back: Day) -> Vec<Late<'a>> {
     let mut late = Vec::new();
     for (id, steps) in ids.iter().zip(histories) {
@@ -191,7 +191,7 @@ fn late<'a>(scheduler: &Scheduler, ids: &[&'a str], histories: &[Vec<Step>], bac
     late.into_iter().map(|(_, late)| late).collect()
 }
 
-/// Puts a card behind those of its rank.
+/// Inserts a card into a list sorted by rank, after any of equal rank.
 fn ranked<'a, R: PartialOrd>(list: &mut Vec<(R, &'a str)>, rank: R, id: &'a str) {
     let place = list.partition_point(|(before, _)| *before <= rank);
     list.insert(place, (rank, id));
@@ -223,7 +223,7 @@ pub(super) mod tests {
         Moment { at: day * DAY_MS + 12 * HOUR_MS, zone_min: 0 }
     }
 
-    /// Reviews as `card day.hour rating`.
+    /// Builds a progress from reviews written as `card day.hour rating`.
     pub fn progress(reviews: &str) -> Progress {
         let mut progress = Progress::default();
         progress.pace.new_a_day = 2;
@@ -253,7 +253,7 @@ pub(super) mod tests {
         check("f 100.9 good, e 100.10 hard", 100, expect![" · 0 due, 0 new · 1 in 1 days"]);
         check("f 100.9 good, e 100.10 hard", 101, expect!["e d c · 1 due, 2 new · 1 in 1 days"]);
         check("f 100.9 good, e 100.10 hard", 110, expect!["e f d c · 2 due, 2 new · 0 in 1 days"]);
-        // Not known yesterday: due since yesterday, and so the first.
+        // Missed yesterday, so it is the most overdue.
         check("f 100.9 good, e 101.10 again", 102, expect!["e f d c · 2 due, 2 new · 0 in 1 days"]);
     }
 
@@ -271,7 +271,7 @@ pub(super) mod tests {
         assert_eq!((plan.queue.len(), plan.n_more(), plan.missed.as_slice()), (0, 3, &["e"][..]));
         let more = schedule.allowing(plan.with_more()).plan(|_| true);
         assert_eq!((more.queue.as_slice(), more.n_more()), (&["c", "b", "a"][..], 0));
-        // The day after has the usual pace, and its own mistakes.
+        // The next day has the normal quota and its own mistakes.
         let plan = Schedule::new(CARDS.into_iter(), &progress, noon(101)).plan(|_| true);
         assert_eq!((plan.n_new, plan.missed.len()), (2, 0));
     }
@@ -286,7 +286,7 @@ pub(super) mod tests {
         let by_a_wrong_clock = "f 100.9 good, f 4000.9 easy";
         check(by_a_wrong_clock, 101, expect!["e d · 0 due, 2 new · 1 in 1 days"]);
         check(by_a_wrong_clock, 103, expect!["f e d · 1 due, 2 new · 0 in 1 days"]);
-        // An hour fast, which is no fault worth a question.
+        // A clock that is an hour fast is tolerated.
         check("f 100.13 good", 100, expect!["e · 0 due, 1 new · 0 in 1 days"]);
     }
 
@@ -305,13 +305,13 @@ pub(super) mod tests {
         assert_eq!((plan.n_due, plan.n_new), (1, 1));
     }
 
-    /// What came of a month in which a student studied every evening, ten new cards a day, and knew each card as often
-    /// as its memory says.
+    /// Results of a simulated month: the student studies every evening, with ten new cards a day, and recalls each card
+    /// with its predicted probability.
     struct Month {
         n_seen: usize,
-        /// Cards on the longest evening.
+        /// Number of answers in the longest session.
         most: u64,
-        /// Of the cards that were due, those asked and those known.
+        /// Number of due reviews. `n_known` of them were recalled.
         n_asked: usize,
         n_known: usize,
     }
@@ -331,7 +331,7 @@ pub(super) mod tests {
                 let is_known = luck.random_bool(before.unwrap_or(0.6));
                 match before {
                     None => month.n_seen += 1,
-                    // Asked again on the same evening, it is known for certain.
+                    // Skip same-day repeats, whose predicted recall is certain.
                     Some(recall) if recall > 0.999 => {}
                     Some(_) => {
                         (month.n_asked, month.n_known) = (month.n_asked + 1, month.n_known + usize::from(is_known))
@@ -352,8 +352,8 @@ pub(super) mod tests {
         let Month { n_seen, most, n_asked, n_known } = month();
         assert_eq!(n_seen, 300, "ten new cards every day");
         assert!((30..90).contains(&most), "{most} cards on the longest evening");
-        // The pace asks for 90 % unless it is changed; a card not known yesterday fades within the shortest interval,
-        // which is a day.
+        // The default desired retention is 90%. The result can be lower, because a card missed yesterday decays faster
+        // than the minimum interval of one day.
         let share = n_known as f64 / n_asked as f64;
         assert!((0.85..0.93).contains(&share), "{n_known} of {n_asked} known");
     }

@@ -1,22 +1,22 @@
-//! How long cards take, by the student's own answers.
+//! Estimates how long a study session takes, from the student's own answer times.
 
 use crate::study::progress::Progress;
 
-/// For a student who has not answered enough cards to tell, in milliseconds.
+/// Milliseconds per card until the student has answered enough cards.
 const USUAL_MS: u64 = 25_000;
-/// From so many answers on, the student's own time counts.
+/// Number of samples needed to use the student's own time.
 const N_ENOUGH: usize = 50;
-/// How many of the latest answers count.
+/// Number of most recent samples used.
 const N_LATEST: usize = 200;
-/// Two answers that are closer came from a file or an exam; between two that are further apart was a pause.
+/// Plausible time between two answers. Shorter gaps come from an import or an exam, and longer ones are pauses.
 const BETWEEN_MS: std::ops::Range<u64> = 2_000..300_000;
 
-/// The minutes that so many cards take, at least one.
+/// Estimates the minutes that `n_cards` take. The minimum is one.
 pub fn minutes(progress: &Progress, n_cards: usize) -> u64 {
     ((n_cards as u64 * card_ms(progress) + 30_000) / 60_000).max(1)
 }
 
-/// The student's median time from answer to answer.
+/// Returns the student's median time between answers, in milliseconds.
 fn card_ms(progress: &Progress) -> u64 {
     let mut times: Vec<u64> = Vec::new();
     for pair in progress.reviews().windows(2).rev() {
@@ -35,7 +35,7 @@ fn card_ms(progress: &Progress) -> u64 {
 mod tests {
     use super::*;
 
-    /// Answers so many seconds apart.
+    /// Builds a progress whose answers are these numbers of seconds apart.
     fn answers(seconds: impl Iterator<Item = u64>) -> Progress {
         let mut at = 1_764_000_000_000;
         let line = |(nth, seconds): (usize, u64)| {
@@ -52,7 +52,7 @@ mod tests {
         assert_eq!(minutes(&Progress::default(), 1), 1);
         assert_eq!(minutes(&answers([12; 40].into_iter()), 14), 6, "too few to tell");
         assert_eq!(minutes(&answers([12; 60].into_iter()), 14), 3);
-        // Pauses and imported answers say nothing.
+        // Pauses and imported answers are ignored.
         let mixed = (0..180).map(|nth| [12, 0, 9_000][nth % 3]);
         assert_eq!(minutes(&answers(mixed), 14), 3);
     }

@@ -1,4 +1,4 @@
-//! What Anki writes into the text files of its export: lines about the file, HTML, gaps, pictures and sounds.
+//! Handles Anki's plain-text export: header lines, HTML, cloze deletions and media references.
 //!
 //! ```text
 //! #separator:tab
@@ -7,30 +7,30 @@
 //! Two of three are a {{c1::majority}}.
 //! ```
 //!
-//! Only lines of such a form are about the file. Any other that begins with `#` is a card.
+//! Only lines with a known key are headers. Any other line starting with `#` is a card.
 
 use std::cell::Cell;
 
 use crate::platform::file_import::delimited::SEPARATORS;
 use crate::study::decks::card_draft::Field;
 
-/// What a line at the top can say; with a column such as `tags column`, too.
+/// Known header keys. Each may be followed by ` column`, as in `tags column`.
 const KEYS: [&str; 9] =
     ["separator", "html", "tags", "columns", "notetype", "notetype id", "deck", "guid", "if matches"];
 
-/// What the lines at the top of a file say.
+/// The header lines at the top of a file.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Head {
     pub n_lines: usize,
     pub is_anki: bool,
     pub is_html: bool,
     pub separator: Option<char>,
-    /// The columns of tags and names, from 0.
+    /// 0-based indices of metadata columns, such as tags and deck names.
     pub others: Vec<usize>,
 }
 
 impl Head {
-    /// Reads them; spreadsheets write `sep=;`.
+    /// Parses Anki's header lines, and the `sep=;` line that spreadsheets write.
     pub fn of(text: &str) -> Head {
         let mut head = Head::default();
         for line in text.lines() {
@@ -40,7 +40,7 @@ impl Head {
                 (_, Some(sign)) => ("separator", sign),
                 _ => break,
             };
-            // It has the names of the columns.
+            // This line holds the column names, so it belongs to the table.
             if key == "columns" {
                 break;
             }
@@ -72,22 +72,22 @@ fn separator(value: &str) -> Option<char> {
     Some(named).filter(|sign| SEPARATORS.contains(sign))
 }
 
-/// Takes the words out of cells, and counts what has none.
+/// Strips HTML and media references from cells, and counts the media dropped.
 #[derive(Default)]
 pub struct Words {
     pub is_html: bool,
-    /// Pictures and sounds.
+    /// Number of images and sounds dropped.
     pub n_left_out: Cell<usize>,
 }
 
 impl Words {
-    /// What a cell says, on the lines on which it stands there.
+    /// Returns a cell's plain text, preserving line breaks.
     pub fn of(&self, cell: &str) -> String {
         let text = self.without(cell, "[sound:", "]");
         if self.is_html { self.without_tags(&text) } else { text }
     }
 
-    /// What to say of the pictures and sounds.
+    /// Returns a note about the dropped media, if there were any.
     pub fn note(&self) -> Option<String> {
         match self.n_left_out.get() {
             0 => None,
@@ -96,7 +96,7 @@ impl Words {
         }
     }
 
-    /// The text without the parts between two marks, which are counted.
+    /// Removes and counts every span between the markers `from` and `to`.
     fn without(&self, text: &str, from: &str, to: &str) -> String {
         let mut parts = text.split(from);
         let mut left = parts.next().unwrap_or_default().to_owned();
@@ -129,7 +129,7 @@ impl Words {
     }
 }
 
-/// A text with the letters that HTML writes by name or number.
+/// Decodes numeric and common named HTML entities.
 fn with_letters(html: &str) -> String {
     let mut parts = html.split('&');
     let mut text = parts.next().unwrap_or_default().to_owned();
@@ -158,10 +158,10 @@ fn with_letters(html: &str) -> String {
     text
 }
 
-/// What a gap begins with.
+/// Opening marker of a cloze deletion.
 pub const GAP: &str = "{{c";
 
-/// A text with gaps as a question whose answer are the words in them. What stands beside it says why.
+/// Converts a cloze note to a question whose answer is the deleted words. The original answer becomes the explanation.
 pub fn with_gaps(mut row: Vec<Field>) -> Vec<Field> {
     let Some(at) = row.iter().position(|field| field.name == "question" && field.text.contains(GAP)) else {
         return row;

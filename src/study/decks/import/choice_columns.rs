@@ -1,32 +1,32 @@
-//! Answers to choose from, of which a column of its own says which is right.
+//! Imports multiple-choice tables that have one column per option and an answer key column.
 //!
 //! ```text
 //! Question            Option A      Option B      Option C       Correct
 //! What is a quorum?   One server    A majority    All servers    B
 //! ```
 //!
-//! The right one is named by its letter, its number or its words. A number may be both: `2` is the second answer, or
-//! the one that says 2. The other rows of the file then tell how it is meant, and if they do not, the author is asked.
+//! The key is the correct option's letter, number or text. A number can be ambiguous: `2` is either the second option
+//! or the option that says 2. The file's other rows decide, and if they do not, the row is reported as an error.
 
 use super::column_names::OPTION;
 use crate::platform::query::shortened;
 use crate::study::decks::card_draft::Field;
 use crate::study::decks::{Fault, Place};
 
-/// How the right answers of a file are named.
+/// How a file's answer keys identify the correct option.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Naming {
-    /// By their place, as a letter or a number.
+    /// By letter or number.
     Places,
-    /// By their words.
+    /// By the option's text.
     Words,
-    /// Each row says it clearly, or has a fault.
+    /// Mixed or unknown, so each row must be unambiguous by itself.
     Either,
-    /// The right answer stands apart, and those to choose from are wrong.
+    /// The key is the correct answer itself, and all options are distractors.
     Apart,
 }
 
-/// What a row says is right, as places among its options.
+/// The indices of the options that a key could refer to.
 #[derive(Debug, Default, PartialEq)]
 struct Right {
     by_place: Vec<usize>,
@@ -34,7 +34,7 @@ struct Right {
 }
 
 impl Naming {
-    /// How these rows name them.
+    /// Infers the style from all rows.
     pub fn of<'a>(rows: impl Iterator<Item = &'a Vec<Field>>) -> Naming {
         let (mut n_by_place, mut n_by_words, mut n_both) = (0, 0, 0);
         for row in rows {
@@ -56,10 +56,10 @@ impl Naming {
         }
     }
 
-    /// The fields of a card with its answer and its wrong answers. Those without options are as they were.
+    /// Converts a row's options and key into an answer and distractors. Rows without options are unchanged.
     ///
     /// # Errors
-    /// Nothing says which is right, or it names several or none.
+    /// Fails if the key is missing or ambiguous, or matches several options or none.
     pub fn settle(self, row: Vec<Field>) -> Result<Vec<Field>, Fault> {
         let options: Vec<Field> = options(&row).into_iter().cloned().collect();
         let Some(first) = options.first() else { return Ok(row) };
@@ -140,7 +140,7 @@ impl Right {
 mod tests {
     use super::*;
 
-    /// Rows of a key and its options, and what is right in each.
+    /// Asserts how rows of the form `key|option|option…` are resolved.
     fn check(rows: &[&str], expect: &str) {
         let field = |name, n, text: &str| Field { name, n, text: text.to_owned(), place: Place::default() };
         let row = |row: &&str| {

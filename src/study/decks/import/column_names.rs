@@ -1,14 +1,14 @@
-//! What the columns of a table are, by what people and other programs call them.
+//! Maps a table's column headers to card fields, recognising the names that people and other tools use.
 
 use crate::platform::file_import::delimited::Row;
 use crate::platform::query::shortened;
 use crate::study::decks::card_draft::NAMES;
 use crate::study::decks::csv::Column;
 
-/// An answer to choose from. Another column says which of them is right ([`super::options`]).
+/// Field name of a multiple-choice option. Another column holds the answer key (see `choice_columns`).
 pub const OPTION: &str = "option #";
 
-/// What people call the columns, without spaces and signs and in the order of [`NAMES`].
+/// Space-separated aliases for each entry of [`NAMES`], reduced to lower-case ASCII letters.
 const CALLED: [&str; NAMES.len()] = [
     "id",
     "question questiontext q front prompt term frage fragetext begriff vorderseite pregunta domanda",
@@ -27,19 +27,19 @@ const CALLED: [&str; NAMES.len()] = [
     "kind type questiontype",
 ];
 
-/// What people call answers to choose from, with a number or a letter behind it.
+/// Aliases for option columns, which are followed by a number or a letter.
 const OPTIONS: &str = "option choice alternative answer answeroption answerchoice possibleanswer antwort antwortoption \
                        antwortmglichkeit respuesta rponse risposta";
 
-/// How many columns that nobody here needs are named.
+/// Maximum number of ignored columns that are listed by name.
 const N_NAMED: usize = 4;
 
-/// The columns by their names.
+/// Maps a header row to columns.
 pub fn of(row: &Row) -> Vec<Column> {
     let mut columns: Vec<Column> = Vec::new();
     row.iter().for_each(|(name, _)| columns.push(of_name(name, &columns)));
     let is_option = |column: &Column| matches!(column, Some((OPTION, _)));
-    // Nobody chooses from one: it is the answer, such as `A` beside `Q`.
+    // A single option column is really the answer, as with `A` next to `Q`.
     if let [at] = columns.iter().enumerate().filter(|(_, it)| is_option(it)).map(|(at, _)| at).collect::<Vec<_>>()[..] {
         let answer = Some(("answer", 0));
         columns[at] = answer.filter(|_| !columns.contains(&answer));
@@ -47,10 +47,10 @@ pub fn of(row: &Row) -> Vec<Column> {
     columns
 }
 
-/// What a name means; the second `wrong answer` is `wrong 2`.
+/// Maps one header to a column. Repeated headers are numbered: the second `wrong answer` becomes `wrong 2`.
 pub fn of_name(name: &str, before: &[Column]) -> Column {
     let name = name.trim().trim_start_matches("#columns:").to_ascii_lowercase();
-    // Other programs say more in it: `Answer 3 - max 75 characters`, `Answer 4 (Optional)`.
+    // Strip suffixes that other tools add: `Answer 3 - max 75 characters`, `Answer 4 (Optional)`.
     let bare = name.split(" - ").next().unwrap_or(&name);
     let bare = bare.split(" (").next().unwrap_or(bare).trim_end_matches("(s)");
     let mut letters: String = bare.chars().filter(char::is_ascii_lowercase).collect();
@@ -72,13 +72,13 @@ pub fn of_name(name: &str, before: &[Column]) -> Column {
     Some((NAMES[at], n)).filter(|column| !is_taken(column))
 }
 
-/// Whether they are those of cards.
+/// Returns whether the columns include a question and some kind of answer.
 pub fn are_of_cards(columns: &[Column]) -> bool {
     let has = |name: &str| columns.iter().flatten().any(|(known, _)| *known == name);
     has("question") && ["answer", "step #", OPTION].into_iter().any(has)
 }
 
-/// What to say of the columns that nobody here needs.
+/// Returns a note that lists the ignored columns, if there are any.
 pub fn left_out(row: &Row, columns: &[Column]) -> Option<String> {
     let is_unknown = |(column, (name, _)): &(&Column, &(String, _))| column.is_none() && !name.trim().is_empty();
     let unknown = columns.iter().zip(row).filter(is_unknown);
@@ -101,7 +101,7 @@ mod tests {
     use super::*;
     use crate::study::decks::Place;
 
-    /// What the names between commas mean.
+    /// Asserts how comma-separated headers are mapped.
     fn check(names: &str, expect: &str) {
         let row: Row = names.split(',').map(|name| (name.to_owned(), Place::default())).collect();
         let columns = of(&row);

@@ -1,12 +1,12 @@
-//! A deck from GIFT (Moodle documentation, *GIFT format*), as Moodle and the page for teachers write it.
+//! Imports GIFT (Moodle documentation, *GIFT format*), as written by Moodle and by our own export.
 //!
 //! ```text
 //! ::week-3:: What is a quorum? { =A majority  ~One server#Any two of them may disagree.  ####Of all servers. }
 //! ```
 //!
-//! A question with one right answer among several is a choice, pairs of steps and places are an order, and a number is
-//! one with its tolerance. Whatever else has an answer is asked by heart. A question with several right answers is a
-//! fault.
+//! A question with one correct option becomes a multiple-choice card, matching pairs of step and position an ordering
+//! card, and a numerical question a numeric card with its tolerance. Any other question with an answer becomes a recall
+//! card. Several correct options are an error.
 
 use super::anki::Words;
 use super::spreadsheet::{finish, literal};
@@ -14,7 +14,7 @@ use crate::study::decks::card_draft::{Field, id_of};
 use crate::study::decks::numeric_card::numeric;
 use crate::study::decks::{Fault, ID_MAX, Place, Read, slug};
 
-/// Reads it; nothing if it is none.
+/// Parses GIFT. Returns `None` if the text is in another format.
 pub fn read(text: &str) -> Option<Read> {
     let questions = questions(text);
     let is_sure = |(_, text): &(usize, String)| Question::of(text).is_some_and(|question| question.is_sure());
@@ -35,7 +35,7 @@ pub fn read(text: &str) -> Option<Read> {
     Some(read)
 }
 
-/// The questions, each with the line that it begins on: blank lines stand between them.
+/// Splits the text into questions at blank lines, with the line number of each.
 fn questions(text: &str) -> Vec<(usize, String)> {
     let mut questions: Vec<(usize, String)> = Vec::new();
     let mut is_open = false;
@@ -53,10 +53,10 @@ fn questions(text: &str) -> Vec<(usize, String)> {
     questions
 }
 
-/// A question in its parts, as they are written.
+/// The raw parts of a GIFT question.
 struct Question<'a> {
     name: &'a str,
-    /// `html`, or another form of texts.
+    /// The text format, such as `html`.
     form: &'a str,
     before: &'a str,
     answers: &'a str,
@@ -79,7 +79,7 @@ impl<'a> Question<'a> {
         Some(Question { name: name.trim(), form, before: &text[..start], answers: answers.trim(), after })
     }
 
-    /// Whether no other text looks like it.
+    /// Returns whether the question can only be GIFT, rather than other text with braces.
     fn is_sure(&self) -> bool {
         self.answers.starts_with(['=', '~', '#']) || truth(self.answers).is_some() || !self.name.is_empty()
     }
@@ -90,7 +90,7 @@ impl<'a> Question<'a> {
         literal(if words.is_html { words.of(&text) } else { text }, false)
     }
 
-    /// What its card says. Its name is the card's, unless one before has it.
+    /// Converts the question to card fields. Its name becomes the card id, unless already taken.
     fn fields(&self, place: Place, names: &mut Vec<String>) -> Result<Vec<Field>, &'static str> {
         let gap = if self.after.trim().is_empty() { "" } else { " _____ " };
         let prompt = self.plain_text(self.before) + gap + &self.plain_text(self.after);
@@ -123,7 +123,7 @@ impl<'a> Question<'a> {
             let number = find(number, "#").map_or(number, |at| &number[..at]).trim();
             let (number, tolerance) = number.split_once(':').unwrap_or((number, ""));
             add("answer", 0, number.to_owned());
-            // Below zero, and between two numbers, it is asked by heart.
+            // Negative numbers and ranges become recall cards.
             if numeric(number, "count", tolerance).is_ok() {
                 add("unit", 0, "count".to_owned());
                 add("tolerance", 0, tolerance.to_owned());
@@ -139,7 +139,7 @@ impl<'a> Question<'a> {
         if right.len() > 1 && !wrong.is_empty() || parts.iter().any(|part| part.is_partly_right) {
             return Err("it has several right answers; ask about one of them");
         }
-        // Without wrong ones they are other ways to say the same, or pairs.
+        // Without distractors, several correct answers are synonyms or matching pairs.
         let right: Vec<String> =
             right.into_iter().map(|part| self.plain_text(part.text).replace(" -> ", ": ")).collect();
         add("answer", 0, right.join("\n"));
@@ -151,7 +151,7 @@ impl<'a> Question<'a> {
     }
 }
 
-/// An answer to choose from.
+/// One option in a GIFT answer block.
 struct Part<'a> {
     text: &'a str,
     feedback: &'a str,
@@ -160,7 +160,7 @@ struct Part<'a> {
 }
 
 impl<'a> Part<'a> {
-    /// Each begins with its sign.
+    /// Parses an answer block, in which each option starts with `=` or `~`.
     fn all(mut answers: &'a str) -> Vec<Part<'a>> {
         let mut parts = Vec::new();
         while let Some(sign) = answers.chars().next() {
@@ -170,7 +170,7 @@ impl<'a> Part<'a> {
                 Some(at) => (&rest[..at], &rest[at + 1..end]),
                 None => (&rest[..end], ""),
             };
-            // `~%50%text` has a part of the marks.
+            // `~%50%text` gives partial credit.
             let weighed = text.trim_start().strip_prefix('%').and_then(|text| text.split_once('%'));
             let (weight, text) = weighed.unwrap_or((if sign == '=' { "100" } else { "" }, text));
             let is_right = weight == "100";
@@ -182,7 +182,7 @@ impl<'a> Part<'a> {
     }
 }
 
-/// The steps of an order: pairs of a text and its place, as we write them.
+/// Extracts ordered steps from `text -> position` pairs, as our export writes them.
 fn steps<'a>(parts: &[Part<'a>]) -> Option<Vec<&'a str>> {
     let pair = |part: &Part<'a>| part.text.rsplit_once("->").map(|(step, place)| (place.trim(), step));
     let pairs: Vec<(&str, &str)> = parts.iter().map(pair).collect::<Option<_>>()?;
@@ -190,7 +190,7 @@ fn steps<'a>(parts: &[Part<'a>]) -> Option<Vec<&'a str>> {
     (1..=pairs.len()).map(step).collect::<Option<Vec<_>>>().filter(|steps| steps.len() > 2)
 }
 
-/// Whether a statement is true, and what is said of the answers.
+/// Parses a true/false answer block into its value and feedback.
 fn truth(answers: &str) -> Option<(bool, &str)> {
     let (word, feedback) = answers.split_once('#').unwrap_or((answers, ""));
     match word.trim().to_ascii_uppercase().as_str() {
@@ -200,7 +200,7 @@ fn truth(answers: &str) -> Option<(bool, &str)> {
     }
 }
 
-/// Where a sign first stands without a backslash before it.
+/// Finds the first occurrence of `marker` that is not escaped by a backslash.
 fn find(text: &str, sign: &str) -> Option<usize> {
     let mut is_escaped = false;
     text.char_indices().find_map(|(at, letter)| {
@@ -210,7 +210,7 @@ fn find(text: &str, sign: &str) -> Option<usize> {
     })
 }
 
-/// A text without the backslashes before signs that have a meaning.
+/// Resolves GIFT's backslash escapes.
 fn unescaped(text: &str) -> String {
     let mut plain = String::new();
     let mut letters = text.chars().peekable();

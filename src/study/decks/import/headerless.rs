@@ -1,13 +1,13 @@
-//! A deck from a table without names: what Anki and Quizlet write, cells from a spreadsheet, or notes with dashes.
+//! Imports tables without a header row: Anki and Quizlet exports, pasted spreadsheet cells and dash-separated notes.
 //!
 //! ```text
 //! failover⇥followers notice that the leader is silent
-//! and elect another                   a line without a tab goes on with the answer above
-//! lease⇥a lock that ends⇥page 7       further cells are left out
+//! and elect another                   a line without a tab continues the answer above
+//! lease⇥a lock that ends⇥page 7       extra cells are ignored
 //! ```
 //!
-//! The first two columns are the question and the answer. Where the first line may be names in another language, or
-//! there are more columns, the reader is asked.
+//! The first two columns are the question and the answer. The user is asked to choose if the first row could be a header
+//! in an unknown language, or if there are more columns.
 
 use super::anki::{GAP, Head, Words};
 use super::spreadsheet::{N_ABOVE, cards, literal};
@@ -16,18 +16,18 @@ use crate::platform::file_import::{Doubt, Reading, Unread};
 use crate::platform::query::shortened;
 use crate::study::decks::{Fault, Place, Read};
 
-/// No name of a column is longer.
+/// Maximum length of a cell that could be a column header.
 const NAME_MAX: usize = 24;
-/// How many rows are looked at.
+/// Number of rows sampled to detect the layout.
 const N_LOOKED_AT: usize = 3;
 
 const NO_CARDS: &str = "there are no cards in it; begin a table with a line of names such as `question,answer`, or write \
                         `Q:` and `A:` before the texts";
 
-/// Reads a table without names.
+/// Parses a table without a header row.
 ///
 /// # Errors
-/// A [`Doubt`] if it may be read in several ways.
+/// Returns a [`Doubt`] if the layout is ambiguous.
 pub fn read(text: &str, reading: Reading) -> Result<Read, Unread> {
     if let Some(table) = of_notes(text) {
         return read(&table, reading);
@@ -47,11 +47,11 @@ pub fn read(text: &str, reading: Reading) -> Result<Read, Unread> {
 struct Table {
     separator: char,
     rows: Vec<Result<Row, Fault>>,
-    /// Where the first sound rows are.
+    /// Indices of the first valid rows.
     first: Vec<usize>,
-    /// Those of its columns that can be a question or an answer.
+    /// Non-empty columns, which are the candidates for question and answer.
     filled: Vec<usize>,
-    /// What stands above it.
+    /// Note about a title line that was skipped.
     above: Option<String>,
 }
 
@@ -64,7 +64,8 @@ impl Table {
         let is_gap = |row: &Row| head.is_anki && row[0].0.contains(GAP);
         let is_wide = |row: &Result<Row, Fault>| row.as_ref().is_ok_and(|row| row.len() > 1 || is_gap(row));
         let start = rows.iter().position(is_wide).filter(|start| *start < N_ABOVE)?;
-        // A line without cells above several with them is a title. In a text, some lines have a comma.
+        // A single cell above multi-cell rows is a title. Requiring several such rows rules out prose with the odd
+        // comma.
         if start > 0 && (rows.len() < start + 2 || !rows[start..].iter().take(N_LOOKED_AT).all(is_wide)) {
             return None;
         }
@@ -89,7 +90,7 @@ impl Table {
             return Err(Unread::Doubt(which(&sound, &filled, reading)));
         };
         let (start, pair) = (first[(part / N_ABOVE).min(first.len() - 1)], part % N_ABOVE);
-        // A comma too many is a fault of its row. Behind a tab or a bar stand tags and pages.
+        // With commas, an extra cell is an error in its row. With tabs or bars, extra cells are tags or page numbers.
         let n_columns = match separator {
             ',' | ';' if !head.is_anki => sound.iter().map(|row| row.len()).min(),
             _ => rows.iter().flatten().map(Vec::len).max(),
@@ -119,8 +120,7 @@ impl Table {
     }
 }
 
-/// Rows between tabs, with lines that have none as a part of the text above: so Quizlet writes a definition of several
-/// lines.
+/// Appends each line without a tab to the previous cell, which is how Quizlet writes multi-line definitions.
 fn joined(rows: Vec<Result<Row, Fault>>) -> Vec<Result<Row, Fault>> {
     let mut joined: Vec<Result<Row, Fault>> = Vec::new();
     for row in rows {
@@ -136,8 +136,7 @@ fn joined(rows: Vec<Result<Row, Fault>>) -> Vec<Result<Row, Fault>> {
     joined
 }
 
-/// The table that is meant by notes with a dash between a term and what it means, or with a semicolon after each card,
-/// as Quizlet can write them.
+/// Converts `term – definition` notes, or Quizlet's semicolon-terminated cards, to tab-separated rows.
 fn of_notes(text: &str) -> Option<String> {
     let text = text.trim_end_matches([';', '\n', ' ']);
     if text.contains(';') && text.split(';').all(|card| card.matches('\t').count() == 1) {
@@ -145,12 +144,12 @@ fn of_notes(text: &str) -> Option<String> {
     }
     let lines: Vec<&str> = text.lines().filter(|line| !line.trim().is_empty()).collect();
     let is_table = SEPARATORS.iter().any(|separator| lines.iter().all(|line| line.contains(*separator)));
-    // In a table, a short one is a minus.
+    // In a table, ` - ` is a minus sign.
     let mut dashes = [" – ", " — ", " - "].into_iter().take(if is_table { 2 } else { 3 });
     let is_it = |dash: &&str| {
         let has_it = |line: &&&str| line.split(SEPARATORS).next().is_some_and(|start| start.contains(dash));
         let n = lines.iter().filter(has_it).count();
-        // A meaning may have several lines.
+        // A definition may span several lines.
         let is_most =
             !text.contains('\t') && n > 1 && 2 * n > lines.len() && lines.first().is_some_and(|line| has_it(&line));
         n > 0 && n == lines.len() || is_most
@@ -159,7 +158,7 @@ fn of_notes(text: &str) -> Option<String> {
     Some(text.lines().map(|line| line.replacen(dash, "\t", 1) + "\n").collect())
 }
 
-/// Asks which cells are the first card: of the first line or the second, and of which columns.
+/// Builds the prompt that asks which row and which columns hold the first card.
 fn which(first: &[&Row], filled: &[usize], reading: Reading) -> Doubt {
     let mut answers = Vec::new();
     for (line, row) in first.iter().take(2).enumerate() {

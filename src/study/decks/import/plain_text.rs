@@ -1,4 +1,4 @@
-//! A deck from questions that are written below each other, with what each line is at its start.
+//! Imports plain-text quizzes: `Q:`/`A:` labelled lines, and the Aiken format.
 //!
 //! ```text
 //! Q: What is a lease?              What is a quorum?
@@ -7,8 +7,8 @@
 //!                                  ANSWER: B
 //! ```
 //!
-//! On the right stands Aiken, which Moodle and others read. The words before a colon are those that name the columns of
-//! a table ([`columns`]). A line without one goes on with the text above.
+//! The right-hand example is Aiken, which Moodle and other systems read. The labels are the same as a table's column
+//! headers (see `column_names`). An unlabelled line continues the previous field.
 
 use super::column_names::{self, OPTION};
 use super::spreadsheet::{finish, literal};
@@ -16,10 +16,10 @@ use crate::study::decks::card_draft::Field;
 use crate::study::decks::csv::Column;
 use crate::study::decks::{Fault, Place, Read};
 
-/// No name of a line is longer.
+/// Maximum length of a label.
 const NAME_MAX: usize = 24;
 
-/// Reads it; nothing if it is none.
+/// Parses a plain-text quiz. Returns `None` if the text is in another format.
 pub fn read(text: &str) -> Option<Read> {
     let form = Form::of(text)?;
     let mut cards: Vec<Vec<Field>> = Vec::new();
@@ -34,7 +34,7 @@ pub fn read(text: &str) -> Option<Read> {
         let (column, content) = form.line(text, card);
         let is_new = match column {
             Some((name, _)) => name == "question" || card.is_empty(),
-            // Aiken has no word before a question: it follows an answer, or a blank line.
+            // Aiken questions have no label: one starts after an answer key or a blank line.
             None => form == Form::Aiken && (has(card, "answer") || has(card, OPTION) && is_after_blank),
         };
         is_after_blank = false;
@@ -64,7 +64,7 @@ fn has(card: &[Field], name: &str) -> bool {
     card.iter().any(|field| field.name == name)
 }
 
-/// A card with a single answer to choose from has it as its answer: `A:` is one.
+/// Treats a card's only option as its answer, since `A:` then means "answer".
 fn alone(mut card: Vec<Field>) -> Vec<Field> {
     let n_options = card.iter().filter(|field| field.name == OPTION).count();
     if n_options == 1 && !has(&card, "answer") {
@@ -75,7 +75,7 @@ fn alone(mut card: Vec<Field>) -> Vec<Field> {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Form {
-    /// A word and a colon before each text.
+    /// Each field starts with a label and a colon.
     Words,
     Aiken,
 }
@@ -92,7 +92,7 @@ impl Form {
         (is_first && names("question") && (names("answer") || names(OPTION))).then_some(Form::Words)
     }
 
-    /// What a line is in its card, and its text.
+    /// Splits a line into the field that it starts, if any, and its text.
     fn line<'a>(self, line: &'a str, card: &[Field]) -> (Column, &'a str) {
         let found = match self {
             Form::Words => worded(line, card),
@@ -102,7 +102,7 @@ impl Form {
     }
 }
 
-/// `A. text` or `b) text`
+/// Parses an option line such as `A. text` or `b) text`.
 fn lettered(line: &str) -> Option<((&'static str, usize), &str)> {
     let (letter, text) = line.split_once(['.', ')'])?;
     match letter.trim_start_matches('(').as_bytes() {
@@ -113,7 +113,7 @@ fn lettered(line: &str) -> Option<((&'static str, usize), &str)> {
     }
 }
 
-/// `Answer: text`. A question begins another card.
+/// Parses a line such as `Answer: text`. A repeated question label is allowed, because it starts a new card.
 fn worded<'a>(line: &'a str, card: &[Field]) -> Option<((&'static str, usize), &'a str)> {
     let (word, text) = line.split_once(':').filter(|(word, _)| word.len() <= NAME_MAX)?;
     let before: Vec<Column> = card.iter().map(|field| Some((field.name, field.n))).collect();

@@ -1,14 +1,14 @@
-//! A deck from a table as people bring it: from a spreadsheet, from another program, or typed by hand.
+//! Imports a deck from a table of any origin: a spreadsheet, another tool's export, or typed text.
 //!
 //! ```text
-//! Quiz of week 3                      a title above the names, or `sep=;`
-//! Nr;Question;Right answer;Wrong1     names in other words, and columns that nobody here needs
+//! Quiz of week 3                      a title above the header row, or `sep=;`
+//! Nr;Question;Right answer;Wrong1     header aliases, and columns to ignore
 //! 1;Is it?;Yes;No
 //! ```
 //!
-//! The line of names is the first that names a question and an answer, whatever separates its cells. A text without
-//! such a line is one of questions ([`quiz`], [`gift`]), or a table without names ([`unnamed`]). Of a workbook, all
-//! sheets with a line of names are one deck.
+//! The header row is the first that names a question and an answer, with any supported separator. Text without one is
+//! tried as [`gift`], as [`plain_text`] and as a [`headerless`] table. All sheets of a workbook that have a header row
+//! form one deck.
 
 use super::anki::{self, Head, Words};
 use super::choice_columns::Naming;
@@ -21,13 +21,13 @@ use crate::study::decks::csv::{self, Column, Said};
 use crate::study::decks::decimal_separator::Decimals;
 use crate::study::decks::{BYTES_MAX, Fault, Place, Read, inline_markdown};
 
-/// How many lines may stand above the names.
+/// Number of rows searched for the header.
 pub const N_ABOVE: usize = 10;
 
-/// Reads a file; what is wrong with a card costs that card.
+/// Detects a file's format and parses it. An invalid card is skipped with an error.
 ///
 /// # Errors
-/// A [`Doubt`](crate::files::Doubt) if it may be read in several ways.
+/// Returns a [`Doubt`](crate::files::Doubt) if the file is ambiguous.
 pub fn read(text: &str, reading: Reading) -> Result<Read, Unread> {
     if text.len() > BYTES_MAX {
         return Ok(Read::too_long(text.len()));
@@ -46,7 +46,7 @@ pub fn read(text: &str, reading: Reading) -> Result<Read, Unread> {
     }
 }
 
-/// Reads the sheets of a workbook.
+/// Parses the sheets of a workbook.
 fn book(text: &str, reading: Reading) -> Result<Read, Unread> {
     let sheets = text.split(SHEET).skip(1).map(|sheet| sheet.split_once('\n').unwrap_or((sheet, "")));
     let (mut read, mut others) = (Read::default(), Vec::new());
@@ -73,13 +73,13 @@ fn book(text: &str, reading: Reading) -> Result<Read, Unread> {
     first.unwrap_or_else(|| headerless::read("", reading))
 }
 
-/// A table whose columns have names.
+/// A table with a header row.
 struct Table<'a> {
-    /// Below the names.
+    /// The rows after the header.
     rows: Rows<'a>,
     separator: char,
     columns: Vec<Column>,
-    /// What is said of other columns.
+    /// Note about ignored columns.
     left_out: Option<String>,
     head: Head,
 }
@@ -113,14 +113,14 @@ impl Table<'_> {
     }
 }
 
-/// The rows without the line of dashes that Markdown has below the names.
+/// Skips the delimiter row that follows the header in a Markdown table.
 fn without_ruler(rows: Rows) -> Rows {
     let mut below = rows.clone();
     let is_ruler = |row: Row| row.iter().all(|(text, _)| text.trim().trim_matches(':').chars().all(|sign| sign == '-'));
     if below.next().and_then(Result::ok).is_some_and(is_ruler) { below } else { rows }
 }
 
-/// Reads rows into cards.
+/// Parses rows into cards and adds them to `parsed`.
 pub fn cards(
     rows: &mut dyn Iterator<Item = Result<Row, Fault>>,
     columns: &[Column],
@@ -130,7 +130,7 @@ pub fn cards(
 ) {
     let mut beside = None;
     let fields = rows.map(|row| {
-        // Behind a comma it is a fault of the row.
+        // With commas, an extra cell is reported as an error instead.
         if let (Ok(row), '\t' | '|', None) = (&row, separator, &beside) {
             beside = row
                 .iter()
@@ -145,7 +145,7 @@ pub fn cards(
     read.notes.extend(beside.map(|text| format!("Cells beside the named columns were left out, such as “{text}”.")));
 }
 
-/// Makes cards of the fields of all rows. What one leaves open, the others may tell.
+/// Builds cards from the rows' fields, using all rows to resolve ambiguous answer keys and decimal separators.
 pub fn finish(rows: Vec<(Place, Result<Vec<Field>, Fault>)>, separator: char, read: &mut Read) {
     let sound = || rows.iter().filter_map(|(_, row)| row.as_ref().ok());
     let (naming, decimals) = (Naming::of(sound()), Decimals::of(sound(), separator));
@@ -155,9 +155,9 @@ pub fn finish(rows: Vec<(Place, Result<Vec<Field>, Fault>)>, separator: char, re
     }
 }
 
-/// A text in which nothing has a meaning that its author did not mean.
+/// Escapes backslashes so that imported text is not altered by Markdown parsing.
 pub fn literal(text: String, is_ours: bool) -> String {
-    // We write a backslash before a mark or another backslash. Those of other people mean themselves.
+    // In our own exports a backslash is an escape. In other files it is literal.
     if !text.contains('\\') || is_ours && inline_markdown::write(&inline_markdown::parse(&text)) == text {
         return text;
     }
@@ -219,7 +219,7 @@ mod tests {
         );
     }
 
-    /// The questions and answers of a file, or what is asked.
+    /// Summarises a file's cards and errors, or the choices offered if it is ambiguous.
     fn cards_text(text: &str) -> String {
         match super::read(text, Reading::default()) {
             Err(Unread::Fault(why)) => why.to_owned(),
@@ -248,7 +248,7 @@ mod tests {
             ("question,answer\nWhich?,^\\d+\\.\\d+$", "Which? ^\\d+\\.\\d+$"),
             ("question,answer\nWhere?,\\\\server\\*", "Where? \\\\server\\*"),
             ("id,question,answer\na,Where?,\\\\server\\share", "Where? \\\\server\\share"),
-            // As the page saved it before tables were literal.
+            // Older exports escaped every markup character.
             ("id,question,answer\na,What is 2\\*3\\*4?,*24*", "What is 2*3*4? 24"),
             ("question,answer\n\"One:\n- a\n- b\",x", "One:/- a/- b x"),
             ("question,answer\nWhy?,a\nWhy?,b", "Why? a · Why? b"),
@@ -305,13 +305,13 @@ mod tests {
     #[test]
     fn nothing_of_a_table_without_names_is_lost_unsaid() {
         for (text, expect) in [
-            // Only lines such as `#html:true` are Anki's.
+            // Only lines such as `#html:true` are Anki headers.
             (
                 "#define X does what?\tIt names a text\nWhat is F#?\tA language",
                 "#define X does what? It names a text · What is F#? A language",
             ),
             ("# of servers in a pair?,2\nWhat is F#?,A language", "# of servers in a pair? 2 · What is F#? A language"),
-            // A definition of several lines, as Quizlet exports it.
+            // A multi-line definition, as Quizlet exports it.
             (
                 "retry\tit asks again\nafter a pause\nhedge\tit asks two",
                 "retry it asks again/after a pause · hedge it asks two",

@@ -1,4 +1,4 @@
-//! A deck as TOML, in the shape of the site's own `cards.toml`.
+//! Imports and exports decks as TOML, in the format of the site's own `cards.toml`.
 //!
 //! ```toml
 //! title = "Distributed systems, week 3"
@@ -11,9 +11,8 @@
 //! distractors = [{ text = "Yes, with enough messages.", wrong_because = "Whoever sent the last one does not know." }]
 //! ```
 //!
-//! The parser reads the file as a whole; where it finds a fault, each card is read again on its own, from its line
-//! `[[cards]]` to the next, so that a fault costs one card. What the site's own files have beside (`syllabus`, what
-//! evidence must show) is passed over.
+//! The file is first parsed as a whole. If that fails, each `[[cards]]` section is parsed separately, so that a syntax
+//! error loses only one card. Keys that only built-in cards use (`syllabus`, evidence assertions) are ignored.
 
 use std::ops::Range;
 
@@ -26,7 +25,7 @@ use crate::study::decks::{BYTES_MAX, DECK_ID_MAX, Fault, OwnDeck, Place, Read, s
 
 pub const CARDS: &str = "[[cards]]";
 
-/// Reads a file; what is wrong with a card costs that card.
+/// Parses a deck. An invalid card is skipped with an error.
 pub fn read(text: &str) -> Read {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     if text.len() > BYTES_MAX {
@@ -48,7 +47,7 @@ pub fn read(text: &str) -> Read {
     read
 }
 
-/// The text with quotes and spaces as TOML has them, where a word processor has set others and nothing else is wrong.
+/// Replaces a word processor's smart quotes and non-breaking spaces, if that alone makes the text valid TOML.
 fn straightened(text: &str) -> Option<String> {
     if DeTable::parse(text).is_ok() {
         return None;
@@ -57,14 +56,14 @@ fn straightened(text: &str) -> Option<String> {
     DeTable::parse(&text).is_ok().then_some(text)
 }
 
-/// A part of a file.
+/// A slice of the file that is parsed on its own.
 struct Part<'a> {
     text: &'a str,
-    /// Of its beginning, from 1.
+    /// 1-based line number at which it starts.
     line: usize,
 }
 
-/// What stands before the first card, and each card.
+/// Splits the file into the preamble and one section per card.
 fn parts(text: &str) -> impl Iterator<Item = Part<'_>> {
     let mut cuts = vec![(0, 1)];
     let mut at = 0;
@@ -159,7 +158,7 @@ impl Part<'_> {
         }
     }
 
-    /// Takes the values of a table within a card.
+    /// Reads the fields of a table nested in a card.
     fn nested(&self, shape: &Shape, n: usize, value: &Spanned<DeValue>, fields: &mut Vec<Field>) -> Result<(), Fault> {
         for (key, value) in self.table(value, shape.example)? {
             let name = key.get_ref().as_ref();
@@ -221,7 +220,7 @@ impl Part<'_> {
         Fault { place: self.place(value.span()), what: format!("expected {kind} here, such as `{example}`") }
     }
 
-    /// Where a span of the part begins in the file.
+    /// Converts a span in this section to a line and column in the file.
     fn place(&self, span: Range<usize>) -> Place {
         let before = self.text.get(..span.start).unwrap_or(self.text);
         let last = before.rsplit_once('\n').map_or(before, |(_, last)| last);
@@ -229,15 +228,14 @@ impl Part<'_> {
     }
 }
 
-/// A key's name.
 type Name<'a> = toml::de::DeString<'a>;
 
-/// The keys of a card that are texts, and their columns.
+/// A card's string keys, with the fields they map to.
 const TEXTS: [(&str, &str); 4] = [("id", "id"), ("prompt", "question"), ("answer", "answer"), ("why", "why")];
 
-/// A table within a card.
+/// The allowed keys of a table nested in a card.
 struct Shape {
-    /// Its keys, and their columns.
+    /// String keys, with the fields they map to.
     texts: &'static [(&'static str, &'static str)],
     passed_over: &'static [&'static str],
     example: &'static str,
@@ -263,7 +261,7 @@ fn one_line(message: &str) -> String {
     message.lines().collect::<Vec<_>>().join(", ")
 }
 
-/// What helps with a message of the parser.
+/// Suggests a fix for a TOML parser error.
 fn fix(message: &str) -> &'static str {
     let is_about = |phrase: &str| message.contains(phrase);
     match () {
@@ -276,7 +274,7 @@ fn fix(message: &str) -> &'static str {
     }
 }
 
-/// Writes a deck.
+/// Serialises a deck as TOML.
 pub fn write(deck: &OwnDeck) -> String {
     let mut text = format!("title = {}\nid = {}\n", quoted(&deck.title), quoted(&deck.id));
     deck.cards.iter().for_each(|card| text += &card_text(card));
@@ -321,7 +319,7 @@ fn card_text(card: &Draft) -> String {
     text
 }
 
-/// A basic string of TOML.
+/// Formats a TOML basic string.
 fn quoted(text: &str) -> String {
     let mut quoted = String::from("\"");
     for letter in text.chars() {

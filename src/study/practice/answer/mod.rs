@@ -1,4 +1,4 @@
-//! What a student types for a number, read in the unit that is asked for.
+//! Parses a student's numeric answer in the unit that the question asks for.
 //!
 //! ```text
 //! time    43m 50s   43:50   1:02:03   0.73 h   8h45   12 ms   about 90 minutes per year
@@ -6,10 +6,10 @@
 //! count   7   2.667   1,000,000   4k   4 thousand   2/3
 //! ```
 //!
-//! Some answers can be read in several ways: `4,000` may have decimals or thousands, `8:45` hours or minutes, and `0.5`
-//! be a percentage or a part of one. A student's answer counts if one plausible reading is right ([`readings`]). An
-//! author has to be clear ([`parse`]). Everything is read into whole numbers, and a share into both its sides, so that
-//! nothing is lost between `99.9999` and what is compared.
+//! Some input is ambiguous: `4,000` may have a decimal or a thousands separator, `8:45` may be hours or minutes, and
+//! `0.5` a percentage or a fraction. A student's answer is accepted if any plausible reading is right ([`readings`]),
+//! whereas an author's must be unambiguous ([`parse`]). Values are parsed into integers, and probabilities with their
+//! complement, so `99.9999` loses no precision.
 
 mod numeral;
 
@@ -21,13 +21,13 @@ use super::value::{MILLION, Value};
 use crate::content::Unit;
 use crate::platform::query::shortened;
 
-/// More than any answer needs.
+/// Maximum input length, in characters.
 const CHARS_MAX: usize = 60;
 
-/// Reads an answer.
+/// Parses an answer, using only its most likely reading.
 ///
 /// # Errors
-/// What cannot be read, and what could.
+/// Returns a message that explains the accepted formats.
 pub fn parse(text: &str, unit: Unit) -> Result<Value, String> {
     let typed = tidy(text)?;
     let read = match unit {
@@ -41,19 +41,19 @@ pub fn parse(text: &str, unit: Unit) -> Result<Value, String> {
     })
 }
 
-/// What a student may mean.
+/// The possible interpretations of a student's input.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Readings {
-    /// The plausible readings, the likeliest first; at least one.
+    /// The plausible values, most likely first. Never empty.
     pub values: Vec<Value>,
-    /// What to say if none of them is right, because the answer leaves its unit open.
+    /// Message to show if none of them is right, set when the input has no unit.
     pub doubt: Option<String>,
 }
 
-/// Reads what a student typed, in every plausible way.
+/// Parses a student's input in every plausible way.
 ///
 /// # Errors
-/// What cannot be read, and what could.
+/// Returns a message that explains the accepted formats.
 pub fn readings(text: &str, unit: Unit) -> Result<Readings, String> {
     let typed = tidy(text)?;
     let first = parse(&typed, unit);
@@ -90,7 +90,7 @@ pub fn readings(text: &str, unit: Unit) -> Result<Readings, String> {
     }
 }
 
-/// A text without what stands between thousands: `4,000`, `4.000`, `4 000`, `4'000`.
+/// Removes thousands separators: `4,000`, `4.000`, `4 000`, `4'000`.
 fn grouped(text: &str) -> String {
     let letters: Vec<char> = text.chars().collect();
     let is_digit = |at: usize| letters.get(at).is_some_and(char::is_ascii_digit);
@@ -103,7 +103,7 @@ fn grouped(text: &str) -> String {
     (0..letters.len()).filter(|at| !is_between(*at)).map(|at| letters[at]).collect()
 }
 
-/// What an answer in a unit can look like.
+/// Describes the accepted formats for a unit, with examples.
 pub fn example(unit: Unit) -> &'static str {
     match unit {
         Unit::Duration => "a time with its units, such as 43m 50s, 43:50 or 0.73 h",
@@ -114,16 +114,16 @@ pub fn example(unit: Unit) -> &'static str {
     }
 }
 
-/// Why a text is not read.
+/// A parse failure, with a specific message or without.
 enum Why {
     Said(String),
     Unread,
 }
 
-/// What people write before a number that is not exact.
+/// Leading words that mark an approximation and are ignored.
 const ABOUT: [&str; 9] = ["about", "approx", "approximately", "around", "roughly", "nearly", "almost", "ca", "circa"];
 
-/// Small letters, plain spaces, no sign before it that says nothing.
+/// Normalises case and white space, and strips filler such as `≈`, `about` and `per year`.
 fn tidy(text: &str) -> Result<String, String> {
     if text.chars().count() > CHARS_MAX {
         return Err(format!("“{}” is too long for a number", shortened(text)));
@@ -141,7 +141,7 @@ fn tidy(text: &str) -> Result<String, String> {
     {
         plain = rest.trim_start();
     }
-    // `8.76 hours per year` answers how long in a year.
+    // `8.76 hours per year` is a valid answer to "how long in a year?".
     for per in [" per ", " a ", " each ", " every ", "/y", "/m", "/w", "/d", "/h"] {
         plain = plain.split_once(per).map_or(plain, |(before, _)| before.trim_end());
     }
@@ -153,7 +153,7 @@ fn tidy(text: &str) -> Result<String, String> {
     }
 }
 
-/// The numbers of `43:50` or `1:02:03`, none of them but the first above 59.
+/// Parses clock notation such as `43:50` or `1:02:03`. All parts but the first must be below 60.
 fn clock(text: &str) -> Option<Tick> {
     let parts: Vec<&str> = text.split(':').collect();
     let is_part = |(at, part): (usize, &&str)| {
@@ -241,7 +241,7 @@ fn share(text: &str) -> Result<Chance, Why> {
     Ok(Chance::from_parts(up, whole.checked_sub(up).ok_or_else(too_much)?))
 }
 
-/// So many nines: 1 − 10⁻ⁿ, with n in digits or as a word.
+/// Parses a number of nines, in digits or as a word, as 1 − 10⁻ⁿ.
 fn nines_of(n: &str) -> Option<Chance> {
     const WORDS: [&str; 9] = ["one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
     let word = WORDS.iter().position(|word| *word == n).map(|at| at as u32 + 1);
@@ -267,7 +267,7 @@ fn count(text: &str) -> Result<u64, Why> {
     let first = Number { exponent: first.exponent + power, ..first };
     match if power > 0 { more } else { rest } {
         "%" => Err(mismatch(text, "a share", Unit::Count)),
-        // `3 x` and `2.5 times` are ways to say a number, and so is the name of what is counted.
+        // Accept a trailing `×`, `times` or the name of what is counted.
         "×" => first.times(MILLION).ok_or(Why::Unread),
         name if ["ms", "s", "min", "h"].contains(&name) => Err(mismatch(text, "a time", Unit::Count)),
         name if name.chars().all(|letter| letter.is_ascii_alphabetic() || letter == ' ') => {
@@ -286,7 +286,7 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    /// The text, in the unit, is what is shown.
+    /// Asserts the formatted result of parsing `text`, or its error message.
     fn check(text: &str, unit: Unit, expect: &str) {
         let shown = match parse(text, unit) {
             Ok(value) => value.shown(unit),
@@ -351,7 +351,7 @@ mod tests {
         check("1e6", Unit::Count, "1000000");
     }
 
-    /// What a student may mean, as it is shown.
+    /// Asserts all readings of `text`, formatted.
     fn check_readings(text: &str, unit: Unit, expect: &str) {
         let actual = readings(text, unit).map(|readings| {
             let shown: Vec<String> = readings.values.iter().map(|value| value.shown(unit)).collect();

@@ -1,10 +1,10 @@
-//! A number as people write it: with a point or a comma, with thousands apart, or with a power of ten.
+//! Parses decimal numerals, with a decimal point or comma, thousands separators and an exponent.
 
 use super::Why;
 
-/// Digits of a number; 10¹⁸ fits into 64 bits.
+/// Maximum number of significant digits: 10¹⁸ fits in 64 bits.
 const DIGITS_MAX: usize = 18;
-/// Powers of ten.
+/// Maximum magnitude of the exponent.
 const EXPONENT_MAX: i32 = 24;
 
 /// digits · 10^exponent
@@ -14,11 +14,11 @@ pub struct Number {
     pub exponent: i32,
 }
 
-/// A number at the start of a text, and the rest behind it.
+/// Parses a number at the start of `text` and returns it with the remaining text.
 pub fn number(text: &str) -> Result<(Number, &str), Why> {
     let is_digit = |letter: char| letter.is_ascii_digit();
     let end = text.find(|letter: char| !is_digit(letter) && letter != '.' && letter != ',').unwrap_or(text.len());
-    // A comma or a point at the end of a number ends a sentence.
+    // A trailing comma or point is punctuation.
     let written = text[..end].trim_end_matches(['.', ',']);
     let mut rest = &text[written.len()..];
     if rest.starts_with(['.', ',']) && !rest[1..].trim().is_empty() {
@@ -43,7 +43,7 @@ pub fn number(text: &str) -> Result<(Number, &str), Why> {
     Ok((Number { digits, exponent }, rest.trim_start()))
 }
 
-/// What stands before and behind the decimal sign.
+/// Splits a numeral into its integer and fractional parts.
 fn parts(written: &str) -> Result<(&str, &str), Why> {
     let n_of = |sign: char| written.matches(sign).count();
     let split = |sign: char| written.rsplit_once(sign).unwrap_or((written, ""));
@@ -60,7 +60,7 @@ fn parts(written: &str) -> Result<(&str, &str), Why> {
             }
             (whole, fraction)
         }
-        // Of two signs the later stands before the decimals, and the other between the thousands.
+        // If both marks occur, the later one is the decimal separator.
         (1, _) if written.rfind('.') > written.rfind(',') => split('.'),
         (_, 1) if written.rfind(',') > written.rfind('.') => split(','),
         (0, _) | (_, 0) => (written, ""),
@@ -72,7 +72,7 @@ fn parts(written: &str) -> Result<(&str, &str), Why> {
     if is_plain || is_grouped { Ok((whole, fraction)) } else { Err(Why::Unread) }
 }
 
-/// `e-3` at the start of the rest, taken off.
+/// Consumes an exponent such as `e-3` from the start of `rest`.
 fn power(rest: &mut &str) -> Option<i32> {
     let after = rest.strip_prefix('e')?;
     let (sign, digits) = match after.strip_prefix('-') {
@@ -85,7 +85,7 @@ fn power(rest: &mut &str) -> Option<i32> {
     Some(sign * power)
 }
 
-/// Two numbers as whole ones of the same ratio.
+/// Scales two numbers to integers with the same ratio.
 pub fn ratio(up: Number, of: Number) -> Option<(u128, u128)> {
     let least = up.exponent.min(of.exponent);
     let whole = |number: Number| Number { exponent: number.exponent - least, ..number }.parts();
@@ -93,17 +93,17 @@ pub fn ratio(up: Number, of: Number) -> Option<(u128, u128)> {
 }
 
 impl Number {
-    /// As a whole number, where the exponent is not below zero.
+    /// Converts to an integer. Returns `None` for a negative exponent or on overflow.
     pub fn parts(self) -> Option<u128> {
         u128::from(self.digits).checked_mul(10u128.checked_pow(u32::try_from(self.exponent).ok()?)?)
     }
 
-    /// So many of a unit, to the nearest.
+    /// Multiplies by `unit` and rounds to the nearest integer.
     pub fn times(self, unit: u64) -> Option<u64> {
         let all = u128::from(self.digits) * u128::from(unit);
         let scale = 10u128.checked_pow(self.exponent.unsigned_abs())?;
         let of = if self.exponent < 0 { (all + scale / 2) / scale } else { all.checked_mul(scale)? };
-        // Below what can be added up without running over.
+        // Leave headroom, so that callers can add several without overflow.
         u64::try_from(of).ok().filter(|of| *of < u64::MAX / 16)
     }
 
